@@ -7,17 +7,21 @@ MAKEFLAGS += --no-print-directory --no-builtin-rules
 
 STAGE := hack/stage
 DEBUG := $(or $(CARGO_TARGET_DIR),target)/debug
-# Steps build programs and tests with the same flags, because cargo compiles all dependencies again when the set of
-# features changes, and tests change it.
-BUILD := cargo build --locked --bins --examples
-FUZZ := cargo test --locked --test fuzz
+# Steps select the whole workspace, because cargo compiles dependencies again when the set of features changes, and each package
+# and its tests change it.
+BUILD := cargo build --locked --workspace --bins --examples
+TEST := cargo test --locked --workspace
+BENCH := cargo bench --locked --workspace
+# The fuzzer and the search need no client.
+SIMULATE := cargo test --locked --package drainplan-simulate --features faults
+FUZZ := $(SIMULATE) --test fuzz
 # Long runs are several times as fast with optimizations. They still notice overflows.
-OPTIMIZED := --release --config profile.release.package.drainplan.overflow-checks=true
+OPTIMIZED := --release $(foreach crate,model explain planner simulate,--config profile.release.package.drainplan-$(crate).overflow-checks=true)
 LONG_FUZZ := $(FUZZ) $(OPTIMIZED)
-SEARCH := cargo test --locked --test search
+SEARCH := $(SIMULATE) --test search
 # The one runner of all tests on control planes. Names of tests follow.
-E2E := cargo test --locked --test e2e --
-PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features planted --
+E2E := $(TEST) --test e2e --
+PLANTED_E2E := hack/planted/run $(TEST) --test e2e --features planted --
 ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
 # The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
 # Fidelity is first, because it needs an idle machine.
@@ -42,20 +46,20 @@ test-extended: ## Runs the other cases, the situations, the demo and the tutoria
 test-nodes: ## Runs the image, the chart and the reboot component on real kubelets; needs root. [ONLY=word|--slow CLUSTERS=3]
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
-	@$(STAGE) "cases on real nodes" cargo test --locked --test nodes -- $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+	@$(STAGE) "cases on real nodes" $(TEST) --test nodes -- $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
 
 test-databases: database-packages ## Reboots real nodes under CloudNativePG while a client writes; needs root. [ONLY=word CLUSTERS=3]
-	@$(STAGE) "cases with a real database" cargo test --locked --test nodes -- --databases $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+	@$(STAGE) "cases with a real database" $(TEST) --test nodes -- --databases $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
 
 test-kubeadm: ## Reboots and upgrades a cluster of the real kubeadm, while members of etcd fail; needs root. [ONLY=word]
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
-	@$(STAGE) "cases with kubeadm" cargo test --locked --test nodes -- --all-kubeadm $(ONLY)
+	@$(STAGE) "cases with kubeadm" $(TEST) --test nodes -- --all-kubeadm $(ONLY)
 
 test-machine: ## Reboots a Debian guest in QEMU with the chart and the reboot component; needs root. [ONLY=word]
 	@$(STAGE) "QEMU and the guest" e2e/machine/testbed build
 	@$(STAGE) "image and chart" env HELM="$$(e2e/machine/testbed bin)/helm" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
-	@$(STAGE) "cases on a real machine" cargo test --locked --test nodes \
+	@$(STAGE) "cases on a real machine" $(TEST) --test nodes \
 		--config 'target."cfg(unix)".runner = ["e2e/machine/testbed", "run", "$(or $(CARGO_TARGET_DIR),target)/machine"]' -- --machine $(ONLY)
 
 test-neighbours: testbed build ## Runs drainplan beside the real Argo CD, Flux, Karpenter, k9s and Rook; needs micromamba. [ONLY="argocd flux karpenter k9s rook"]
@@ -68,7 +72,7 @@ bench: bench-drain bench-fleet bench-decisions bench-budgets ## Measures drains,
 # Go compiles the control plane on the cores that cargo leaves idle. The pipe carries nothing: it only runs the two side by side.
 demo: ## Drains the nodes of a real control plane while you watch. DEMO_KEEP=1 keeps the cluster.
 	@set -o pipefail; e2e/testbed quick-bin 2>&1 >/dev/null | cat >&2 | $(MAKE) build
-	@programs=$$(e2e/testbed quick-bin) && TESTBED_BIN=$$programs $(STAGE) "demo" cargo run --quiet --locked --example demo
+	@programs=$$(e2e/testbed quick-bin) && TESTBED_BIN=$$programs $(STAGE) "demo" $(DEBUG)/examples/demo
 
 # ── Steps: a comment after # is shown by `make steps`
 
@@ -84,7 +88,7 @@ build: # Builds the programs and the demo into target/debug.
 	@$(STAGE) "build" $(BUILD)
 
 planted-check: # Checks that the source compiles with the deliberate errors of fuzz-planted and parity-errors.
-	@$(STAGE) "deliberate errors fit" hack/planted/run cargo check --locked --quiet --lib --features planted
+	@$(STAGE) "deliberate errors fit" hack/planted/run cargo check --locked --quiet --workspace --profile test --test fuzz --test search --features planted
 
 fmt-check: # Checks the format. `cargo fmt` corrects it.
 	@$(STAGE) "format" cargo fmt --all --check
@@ -93,11 +97,11 @@ lints: clippy planted-check deny crds-check # Runs all lints of the Rust code, a
 
 # --all-targets would leave out the tests that need a control plane.
 clippy-quick: # Runs clippy once, on the code, all tests and the benchmarks.
-	@$(STAGE) "lints" cargo clippy --locked --profile test --lib --bins --examples --test '*' --bench '*' -- -D warnings
+	@$(STAGE) "lints" cargo clippy --locked --workspace --profile test --lib --bins --examples --test '*' --bench '*' -- -D warnings
 
 clippy: clippy-quick # Also runs clippy with the features of the shipped programs, and of the pure core.
 	@$(STAGE) "lints of the programs as shipped" cargo clippy --locked --bins -- -D warnings
-	@$(STAGE) "lints of the pure core, without a client" cargo clippy --locked --lib --bin drainplan-lab --no-default-features --features lab -- -D warnings
+	@$(STAGE) "lints of the pure core, without a client" cargo clippy --locked --package drainplan --lib --bin drainplan-lab --no-default-features --features lab -- -D warnings
 	@$(STAGE) "lints of the site's server" clippy-driver --edition 2024 -D warnings --emit metadata --out-dir $(DEBUG) site/serve.rs
 
 scripts-check: # Lints shell, Go and JavaScript files, except those in hack/lint/exempt. Needs shellcheck, Go and Node.js.
@@ -112,23 +116,23 @@ advisories: # Checks dependencies for known vulnerabilities. Downloads the RustS
 	@$(STAGE) "advisories" hack/cargo-tool deny check advisories
 
 unit: # Runs the unit tests, and the tests of documents and manifests.
-	@$(STAGE) "unit tests" env PROPTEST_RNG_SEED=1 cargo test --locked --lib --test offline --test machine
+	@$(STAGE) "unit tests" env PROPTEST_RNG_SEED=1 $(TEST) --lib --test offline --test machine
 
 unit-random: # Runs the unit tests with new seeds for those that draw their input.
-	@$(STAGE) "unit tests, new seeds" cargo test --locked --lib
+	@$(STAGE) "unit tests, new seeds" $(TEST) --lib
 
 crds-check: build # Compares crds/drainplan.yaml with the output of the program.
 	@$(STAGE) "CRD" bash -c 'diff -u crds/drainplan.yaml <($(DEBUG)/kubectl-drainplan crd) || { echo "crds/drainplan.yaml is out of date: run make crds"; exit 1; }'
 
 .PHONY: crds docs screens
 screens: # Writes the snapshots of screens and chat messages again. Read their differences with git diff.
-	@INSTA_UPDATE=always cargo test --locked --lib -- screens:: chat::format::
+	@INSTA_UPDATE=always cargo test --locked --package drainplan --lib -- screens:: chat::format::
 
 crds: build # Writes crds/drainplan.yaml.
 	@$(DEBUG)/kubectl-drainplan crd > crds/drainplan.yaml.new && mv crds/drainplan.yaml.new crds/drainplan.yaml
 
 docs: # Writes the examples in docs/reasons.md from e2e/reasons.yaml.
-	@$(STAGE) "docs/reasons.md" env MAKE_DOCS=1 cargo test --locked --test offline the_page_shows_the_messages
+	@$(STAGE) "docs/reasons.md" env MAKE_DOCS=1 $(TEST) --test offline the_page_shows_the_messages
 
 # Fuzz runs without SEED use the seeds from 1 on, then a fifth as many steps from a random seed, which is printed.
 .PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks beside-kubectl
@@ -260,7 +264,7 @@ agreement: testbed-newest # Compares doctor, preflight and forecast with the end
 	@$(STAGE) "answers and real plans" $(E2E) --slow $(or $(ONLY),agreement_) $(ON_PLANES)
 
 fidelity: testbed-newest build # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
-	@$(STAGE) "fidelity" cargo test --locked --test fidelity -- $(ONLY)
+	@$(STAGE) "fidelity" $(TEST) --test fidelity -- $(ONLY)
 
 .PHONY: database-packages bench-database bench-kured
 database-packages: # Builds all that test-databases and bench-database install. [PROGRAMS=directory]
@@ -269,34 +273,34 @@ database-packages: # Builds all that test-databases and bench-database install. 
 	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
 
 bench-database: database-packages # Compares a database's time without writes under a plan and under kubectl drain; needs root. [CLUSTERS=2]
-	@$(STAGE) "time without writes" cargo test --locked --test nodes -- --bench-database $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+	@$(STAGE) "time without writes" $(TEST) --test nodes -- --bench-database $(if $(CLUSTERS),--test-threads $(CLUSTERS))
 
 bench-kured: database-packages # Compares reboots with kured's; needs root. [KURED=directory with the static program and its two manifests]
 	@install -D --target-directory $(or $(CARGO_TARGET_DIR),target)/nodes/packages/kured "$${KURED:?name its directory}"/kured{,-ds.yaml,-rbac.yaml}
-	@$(STAGE) "beside kured" cargo test --locked --test nodes -- --bench-kured $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+	@$(STAGE) "beside kured" $(TEST) --test nodes -- --bench-kured $(if $(CLUSTERS),--test-threads $(CLUSTERS))
 
 .PHONY: bench-decisions bench-drain bench-fleet bench-scale bench-budgets demo-selfcheck evidence
 bench-decisions: # Measures the time of a decision while 20 of 500 and of 5,000 nodes are drained.
-	@$(STAGE) "decisions" cargo bench --locked --bench decisions
+	@$(STAGE) "decisions" $(BENCH) --bench decisions
 
 bench-drain: testbed-newest # Compares the time of drains with kubectl drain. [ROUNDS=5 WORKLOAD=A|B RECORD=docs/development/benchmarks.md]
 	@$(STAGE) "release build" hack/static-build target/bench
-	@$(STAGE) "drains" cargo bench --locked --bench drain -- --controller target/bench/drainplan-controller --rounds $(or $(ROUNDS),5) $(if $(WORKLOAD),--workload $(WORKLOAD)) $(if $(RECORD),--record $(RECORD))
+	@$(STAGE) "drains" $(BENCH) --bench drain -- --controller target/bench/drainplan-controller --rounds $(or $(ROUNDS),5) $(if $(WORKLOAD),--workload $(WORKLOAD)) $(if $(RECORD),--record $(RECORD))
 
 bench-fleet: testbed-newest # Reboots whole fleets: simulated ones, and a real one beside loops of kubectl drain. [SHAPES="mixed stateful large gpu" SEED=11]
-	@$(STAGE) "fleets" cargo bench --locked --bench fleet -- $(addprefix --shape ,$(or $(SHAPES),mixed stateful large gpu)) $(if $(SEED),--seed $(SEED)) --real
+	@$(STAGE) "fleets" $(BENCH) --bench fleet -- $(addprefix --shape ,$(or $(SHAPES),mixed stateful large gpu)) $(if $(SEED),--seed $(SEED)) --real
 
 bench-scale: testbed-newest # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes ONLY=standing,others]
 	@$(STAGE) "release build" hack/static-build target/bench
-	@$(STAGE) "large clusters" cargo bench --locked --bench scale -- --controller target/bench/drainplan-controller $(if $(PODS),--pods $(PODS)) $(if $(CHURN),--churn $(CHURN)) $(if $(ONLY),--only $(ONLY)) $(NODES)
+	@$(STAGE) "large clusters" $(BENCH) --bench scale -- --controller target/bench/drainplan-controller $(if $(PODS),--pods $(PODS)) $(if $(CHURN),--churn $(CHURN)) $(if $(ONLY),--only $(ONLY)) $(NODES)
 
 bench-budgets: testbed-newest # Measures memory and updates at 150,000 pods, and `kubectl drainplan budgets -A`.
-	@$(STAGE) "memory and updates" cargo bench --locked --bench cluster
-	@$(STAGE) "memory after an hour" cargo bench --locked --bench cluster -- --hour
-	@$(STAGE) "budgets -A" cargo bench --locked --bench budgets
+	@$(STAGE) "memory and updates" $(BENCH) --bench cluster
+	@$(STAGE) "memory after an hour" $(BENCH) --bench cluster -- --hour
+	@$(STAGE) "budgets -A" $(BENCH) --bench budgets
 
 demo-selfcheck: testbed build # Checks that the demo notices a drain that ends differently.
-	@$(STAGE) "self-check of the demo" cargo run --quiet --locked --example demo -- --selfcheck
+	@$(STAGE) "self-check of the demo" $(DEBUG)/examples/demo --selfcheck
 
 evidence: # Runs test-slow at full length and bench-drain, and writes target/evidence.md. [PART="parity fuzz-long" ROUNDS=5]
 	@PART="$(PART)" hack/evidence target/evidence.md "bench-drain:ROUNDS=$(or $(ROUNDS),5) RECORD=docs/development/benchmarks.md" $(patsubst parity,parity:N=2000,$(SLOW))

@@ -29,7 +29,6 @@ fn main() -> Result<ExitCode> {
 /// Runs the demo, which compares its results with the expected ones.
 async fn demo() -> Result<()> {
     let program = harness::program("examples/demo")?;
-    ensure!(program.exists(), "there is no {}: run make build", program.display());
     let output =
         tokio::task::spawn_blocking(move || Command::new(program).env_remove("DEMO_KEEP").output()).await??;
     let printed = [output.stdout, output.stderr].concat();

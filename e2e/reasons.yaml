@@ -10,7 +10,7 @@
 # remedy   one line; with INSTA_UPDATE=always, the case or the unit test of the row writes a reworded one here
 # kind     the remedyKind in the status
 # case     the case of e2e/cases/README.md in which a real control plane shows it; or
-# unit     why a unit test (src/explain/tests/rows.rs) shows it instead
+# unit     why a unit test (crates/explain/src/explain/tests/rows.rs) shows it instead
 # explain  same (default); verify: with --verify; otherwise: another text, because the command knows no plan, or no 30 s of
 #          history; unasked: the state is too short to ask
 

@@ -1,44 +1,37 @@
 //! drainplan drains Kubernetes nodes for maintenance and says why a drain has not finished yet.
 //!
-//! Users write and read the custom resource in [`api`]. Each folder uses those before it: `cluster` (what exists),
-//! `memory` (what the controller itself did and noticed lately), `budget` (what the Eviction API will allow),
-//! `scheduler` (where a pod can run), `explain` (why a pod waits), `planner` (what to do now), `reconciler` (when to decide, and which requests
-//! may go out). `controller` runs them against an API server, `simulate` on a virtual cluster, which `forecast`
-//! uses to say when a plan will be done. `other_drains` explains the drains of other programs, and `cli` prints
-//! the answers.
-//! `docs/development/architecture.md` says what each folder may import.
+//! Only [`api`], the custom resource, is meant for other programs. The other modules are public for drainplan's own programs and tests.
+//! `controller` and `cli` need the feature `client`. All others come from the pure crates in `crates/`, which have no client, no clock
+//! and no log. `docs/development/architecture.md` is a map of them.
 //!
-//! Only `controller` and `cli` need a client, and the feature `client`. The other folders are pure: no client, no
-//! clock, no `async`, no log.
+//! # Example
 //!
-//! Only [`api`] is meant for other programs. The other modules are public for the programs and tests of this package.
+//! This program creates a plan, and reads its status. New versions add fields to these structs and values to these enums. Your program
+//! keeps compiling if, like this one, it ends each struct with `..Default::default()` and each `match` with a `_` arm.
+//!
+//! ```no_run
+#![doc = include_str!("../examples/drain_node.rs")]
+//! ```
 
-pub mod api;
-#[doc(hidden)]
-pub mod budget;
 #[cfg(feature = "client")]
 #[doc(hidden)]
 pub mod cli;
-#[doc(hidden)]
-pub mod cluster;
 #[cfg(feature = "client")]
 #[doc(hidden)]
 pub mod controller;
+#[cfg(test)]
+#[cfg(feature = "client")]
+#[allow(dead_code, reason = "the tests of `other_drains` use the rest")]
+#[path = "../crates/planner/src/other_drains/fleet.rs"]
+mod fleet;
+
 #[doc(hidden)]
-pub mod explain;
+pub use drainplan_explain::{budget, explain, memory, scheduler};
+#[doc(inline)]
+pub use drainplan_model::api;
 #[doc(hidden)]
-pub mod forecast;
+pub use drainplan_model::cluster;
 #[doc(hidden)]
-pub mod lab;
+pub use drainplan_planner::{other_drains, planner, reconciler};
 #[doc(hidden)]
-pub mod memory;
-#[doc(hidden)]
-pub mod other_drains;
-#[doc(hidden)]
-pub mod planner;
-#[doc(hidden)]
-pub mod reconciler;
-#[doc(hidden)]
-pub mod scheduler;
-#[doc(hidden)]
-pub mod simulate;
+pub use drainplan_simulate::{forecast, lab, simulate};

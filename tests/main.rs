@@ -4,17 +4,14 @@
 mod defaults;
 mod doctor;
 mod fields;
-mod gitops;
 mod limits;
 mod manifests;
 mod modules;
 mod paths;
 mod programs;
 mod readme;
-mod reasons;
 mod release;
 mod released;
-mod schedule;
 mod shutdown;
 mod windows;
 

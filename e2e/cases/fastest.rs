@@ -213,16 +213,14 @@ async fn free_devices_let_nodes_go_together(env: CaseEnv) -> Result<()> {
         env.namespace.all_ready(app, 1).await?;
     }
     let (testbed, controller) = (&env.installation.testbed, &env.installation.controller);
-    let forecast = testbed
-        .run(env!("CARGO_BIN_EXE_kubectl-drainplan").as_ref(), &["forecast", &plan.name, "-o", "json"])
-        .await?;
+    let forecast =
+        testbed.run(&harness::program("kubectl-drainplan")?, &["forecast", &plan.name, "-o", "json"]).await?;
     ensure!(forecast.contains("other kinds of devices"), "{forecast}");
 
     // A kubelet deletes the slices of its node when it starts.
     testbed.kubectl(&["delete", "resourceslice", &nodes[0]]).await?;
-    let forecast = testbed
-        .run(env!("CARGO_BIN_EXE_kubectl-drainplan").as_ref(), &["forecast", &plan.name, "-o", "json"])
-        .await?;
+    let forecast =
+        testbed.run(&harness::program("kubectl-drainplan")?, &["forecast", &plan.name, "-o", "json"]).await?;
     ensure!(forecast.contains("lists no devices during its maintenance"), "{forecast}");
 
     // The roles of earlier releases allow neither `list` nor `watch`.

@@ -27,8 +27,9 @@ async fn a_test_message_reaches_a_chat_with_a_private_ca(env: CaseEnv) -> Result
     let testbed = &env.installation.testbed;
     let chat = harness::Https::start(testbed, |_| axum::Router::new().fallback(receive)).await?;
     std::fs::write(testbed.dir().join("webhook"), format!("{}/{SECRET}", chat.url()))?;
+    let controller = harness::program("drainplan-controller")?;
     let send = async |flags: &[&str]| {
-        let mut command = tokio::process::Command::new(env!("CARGO_BIN_EXE_drainplan-controller"));
+        let mut command = tokio::process::Command::new(&controller);
         command
             .current_dir(testbed.dir())
             .args(["test-chat", "--notify-url-file=webhook", "--log=trace"])

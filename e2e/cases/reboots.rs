@@ -39,7 +39,7 @@ impl Agent {
         std::fs::create_dir(&shared)?;
         std::fs::write(shared.join("required"), "")?;
         let log = std::fs::File::create(testbed.dir().join("logs/reboot-agent.log"))?;
-        let mut command = Command::new(env!("CARGO_BIN_EXE_drainplan-controller"));
+        let mut command = Command::new(harness::program("drainplan-controller")?);
         command.args(["reboot-agent", "--node", node]).arg("--directory").arg(&shared);
         command.arg("--kubeconfig").arg(&kubeconfig).stdin(Stdio::null()).stderr(log);
         Ok(Self { process: command.spawn().context("cannot start the agent")?, pod, kubeconfig, shared })

@@ -259,7 +259,7 @@ async fn doctor_renders_the_overlays_of_a_repository(env: CaseEnv) -> Result<()>
         fs::create_dir_all(path.parent().context("no folder")?)?;
         fs::write(path, text)?;
     }
-    let mut doctor = tokio::process::Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"));
+    let mut doctor = tokio::process::Command::new(harness::program("kubectl-drainplan")?);
     let output = doctor
         .env("PATH", testbed.join("bin"))
         .args(["doctor", "--from"])

@@ -134,7 +134,7 @@ async fn preflight_touches_nothing(env: CaseEnv) -> Result<()> {
     plan.change(json!({"preflightOnly": true, "suspend": false})).await.context("it has not started")?;
     plan.change(json!({"preflightOnly": false})).await?;
     let output = env.installation.testbed.dir().join(format!("{}.status", env.name));
-    let watching = status_command(&env, &plan).stdout(File::create(&output)?).spawn()?;
+    let watching = status_command(&env, &plan)?.stdout(File::create(&output)?).spawn()?;
     plan.drains(&nodes[0], TIMEOUT).await?;
     match plan.change(json!({"preflightOnly": true})).await {
         Err(kube::Error::Api(status)) if status.message.contains("to pause the plan, set suspend: true") => {}
@@ -163,13 +163,13 @@ async fn preflight_touches_nothing(env: CaseEnv) -> Result<()> {
 }
 
 /// Returns the command `kubectl drainplan status PLAN --watch`.
-fn status_command(env: &CaseEnv, plan: &PlanRun) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"));
+fn status_command(env: &CaseEnv, plan: &PlanRun) -> Result<Command> {
+    let mut command = Command::new(harness::program("kubectl-drainplan")?);
     command
         .args(["status", &plan.name, "--watch", "--kubeconfig"])
         .arg(env.installation.testbed.kubeconfig());
     command.stdin(Stdio::null()).stderr(Stdio::inherit());
-    command
+    Ok(command)
 }
 
 async fn judged(plan: &PlanRun, passed: &str) -> Result<(String, String)> {

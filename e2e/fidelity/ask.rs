@@ -59,7 +59,7 @@ pub async fn ask(env: &CaseEnv, spec: &Value, flags: &'static [&str]) -> Result<
         "metadata": {"name": env.named("plan")}, "spec": spec});
     let kubeconfig = env.installation.testbed.simulator();
     let run = move || -> Result<Output> {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"))
+        let mut command = Command::new(harness::program("kubectl-drainplan")?)
             .args(["forecast", "-f", "-", "-o", "json", "--kubeconfig"])
             .arg(kubeconfig)
             .args(flags)

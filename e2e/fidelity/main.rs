@@ -12,7 +12,6 @@ mod kinds;
 mod real;
 mod simulated;
 
-use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
 
@@ -39,7 +38,8 @@ fn main() -> Result<ExitCode> {
 }
 
 async fn compare(only: &[String]) -> Result<bool> {
-    let program = PathBuf::from(env!("CARGO_BIN_EXE_drainplan-controller"));
+    harness::build_programs()?;
+    let program = harness::program("drainplan-controller")?;
     let name = format!("fidelity-{}", std::process::id());
     let installation = Arc::new(Installation::create(&name, false, program).await?);
     // The control plane is slower on a busy machine. That says nothing about the drains.

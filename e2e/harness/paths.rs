@@ -1,19 +1,51 @@
 //! Where the repository and its programs are.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 
 /// Returns the path of a file of the repository.
 pub fn in_repository(file: &str) -> PathBuf {
-    let harness = Path::new(env!("CARGO_MANIFEST_DIR"));
-    harness.ancestors().nth(2).unwrap_or(harness).join(file)
+    let e2e = Path::new(env!("CARGO_MANIFEST_DIR"));
+    e2e.parent().unwrap_or(e2e).join(file)
 }
 
-/// Returns the path of a program of this build.
+/// Returns the path of a program of this build. [`build_programs`] makes sure that it is up to date.
 pub fn program(name: &str) -> Result<PathBuf> {
+    Ok(build_directory()?.join(name))
+}
+
+/// Builds the programs and the demo as `make build` does, with the profile of the running test.
+///
+/// Cargo builds only the programs of a test's own package, so a test would otherwise run those of an earlier build.
+pub fn build_programs() -> Result<()> {
+    let directory = build_directory()?;
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["build", "--quiet", "--locked", "--workspace", "--bins", "--examples"]);
+    cargo.arg("--target-dir").arg(directory.parent().context("no directory of builds")?);
+    if let Some(profile) = directory.file_name().filter(|name| *name != "debug") {
+        cargo.arg("--profile").arg(profile);
+    }
+    if cfg!(feature = "planted") {
+        cargo.arg("--features=planted");
+    }
+    // Cargo has set these for the test. The build script of ring would run again for them, and all that needs ring would be compiled.
+    for (name, _) in std::env::vars_os() {
+        if name
+            .to_str()
+            .is_some_and(|name| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_"))
+        {
+            cargo.env_remove(name);
+        }
+    }
+    let status = cargo.current_dir(in_repository("")).status().context("cannot run cargo")?;
+    ensure!(status.success(), "cannot build the programs");
+    Ok(())
+}
+
+/// Returns the directory of the running build, such as `target/debug` for `target/debug/deps/e2e-…`.
+fn build_directory() -> Result<PathBuf> {
     let here = std::env::current_exe()?;
-    // target/debug/deps/e2e-…
-    let of_build = here.parent().and_then(|deps| deps.parent()).context("no directory of programs")?;
-    Ok(of_build.join(name))
+    Ok(here.ancestors().nth(2).context("no directory of programs")?.to_owned())
 }

@@ -6,8 +6,10 @@
 
 use std::collections::BTreeMap;
 
-use drainplan::api::RemedyKind;
 use serde::Deserialize;
+
+// A unit test of `explain` includes this file too.
+use crate::api::RemedyKind;
 
 /// The content of the file.
 pub const FILE: &str = include_str!("../reasons.yaml");
@@ -165,7 +167,7 @@ impl Row {
     fn write_remedy(&self, remedy: &str) -> std::io::Result<()> {
         static WRITING: std::sync::Mutex<()> = std::sync::Mutex::new(());
         let _turn = WRITING.lock();
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../reasons.yaml");
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/reasons.yaml");
         let mut file = std::fs::read_to_string(path)?;
         let row = file.find(&format!("- row: {}\n", self.name));
         let [from, to] = ["\n  remedy:", "\n  kind:"].map(|key| Some(row? + file.get(row?..)?.find(key)?));

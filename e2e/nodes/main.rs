@@ -164,6 +164,7 @@ fn run_all_kubeadm(word: &str) -> Result<ExitCode> {
         Arguments { filter: Some(word.to_owned()), test_threads: Some(1), ..Arguments::default() };
     let small = run_all(SMALL, arguments);
     if selects(ON_KUBEADM) {
+        harness::build_programs()?;
         let mut testbed = Command::new(harness::in_repository("e2e/nodes/testbed"));
         testbed.env("KUBEADM", "1").env_remove("WORKERS");
         testbed.args(["run", "--logs"]).arg(directory().join("logs/kubeadm"));

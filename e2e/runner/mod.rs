@@ -32,6 +32,7 @@ pub fn run(mut tests: Vec<Test>) -> Result<ExitCode> {
     let durations = Durations::of(tests.iter().map(|test| test.name.as_str()))?;
     tests.retain(|test| command_line.runs(test));
     ensure!(!tests.is_empty(), "no test is selected; slow cases run with --slow, and the others without it");
+    harness::build_programs()?;
     tests.sort_by_key(|test| Reverse(durations.seconds(&test.name)));
 
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;

@@ -9,9 +9,6 @@ use harness::schedule::{Need, PlaneId, Schedule};
 use harness::{GitOpsCheck, Installation, Recording};
 use tokio::sync::{OnceCell, oneshot};
 
-/// The controller under test, unless E2E_CONTROLLER names another one.
-const CONTROLLER: &str = env!("CARGO_BIN_EXE_drainplan-controller");
-
 /// A control plane with drainplan installed, once a test has asked for it. It is removed when it is dropped.
 type Plane = OnceCell<(Option<Recording>, Arc<Installation>)>;
 
@@ -27,9 +24,12 @@ impl Seat {
     /// Returns the control plane, with the shipped manifests and a running controller.
     pub async fn installation(&self) -> Result<Arc<Installation>> {
         let plane = self.plane.get_or_try_init(|| async {
-            let program = std::env::var_os("E2E_CONTROLLER").unwrap_or_else(|| CONTROLLER.into());
+            let program = match std::env::var_os("E2E_CONTROLLER") {
+                Some(other) => PathBuf::from(other),
+                None => harness::program("drainplan-controller")?,
+            };
             let name = format!("e2e-{}-{}", std::process::id(), self.id);
-            let installation = Installation::create(&name, false, PathBuf::from(program)).await?;
+            let installation = Installation::create(&name, false, program).await?;
             let recording = self.gitops.as_ref().map(|gitops| gitops.record(installation.client()));
             anyhow::Ok((recording, Arc::new(installation)))
         });

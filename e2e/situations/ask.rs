@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 /// The program under test.
-const PROGRAM: &str = env!("CARGO_BIN_EXE_kubectl-drainplan");
+const PROGRAM: &str = "kubectl-drainplan";
 
 /// The compared fields of the output of `explain`.
 #[derive(Debug, Clone, Deserialize)]
@@ -84,7 +84,7 @@ pub async fn budgets(kubeconfig: &Path) -> anyhow::Result<Budgets> {
 
 /// Runs the program with these arguments and a path, and returns its output.
 pub async fn ask<T: DeserializeOwned>(arguments: &[&str], path: &Path) -> anyhow::Result<T> {
-    let mut command = Command::new(PROGRAM);
+    let mut command = Command::new(harness::program(PROGRAM)?);
     command.args(["-o", "json"]).args(arguments).arg(path).stdin(Stdio::null());
     let output = tokio::task::spawn_blocking(move || command.output()).await?;
     let output = output.with_context(|| format!("cannot run {PROGRAM}"))?;

@@ -326,7 +326,7 @@ mod tests {
 
     use super::*;
     use crate::api::names;
-    use crate::other_drains::tests::{Fleet, cordon, taint};
+    use crate::fleet::{Fleet, cordon, taint};
 
     #[test]
     fn says_why_a_node_stays_cordoned_without_a_plan() {

@@ -30,7 +30,7 @@ use crate::lab::{Loaded, answer};
 const FILES: &[(&str, &str, &str)] = &[
     ("icon.svg", "image/svg+xml", include_str!("../../site/icon.svg")),
     ("style.css", "text/css", include_str!("../../site/style.css")),
-    ("forecast.css", "text/css", include_str!("../forecast/page.css")),
+    ("forecast.css", "text/css", crate::forecast::STYLE),
     ("lab/lab.css", "text/css", include_str!("../../site/lab/lab.css")),
     ("lab/lab.js", "text/javascript", include_str!("../../site/lab/lab.js")),
     ("lab/cluster.js", "text/javascript", include_str!("../../site/lab/cluster.js")),

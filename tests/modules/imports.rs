@@ -46,11 +46,11 @@ impl Imports {
         circles.into_iter().collect()
     }
 
-    /// Returns the imports between the folders in a top folder. Follows re-exports.
-    pub fn between_folders_of(&self, top: &str) -> Vec<FolderImport> {
-        let folder = |file: usize| match self.files[file].module.as_slice() {
-            [first, folder, ..] if first == top => Some(folder.clone()),
-            _ => None,
+    /// Returns the imports between the folders of a module, which is empty for the crate itself. Follows re-exports.
+    pub fn between_folders_of(&self, parent: &[&str]) -> Vec<FolderImport> {
+        let folder = |file: usize| {
+            let (above, below) = self.files[file].module.split_at_checked(parent.len())?;
+            below.first().filter(|_| above == parent).cloned()
         };
         let mut found = Vec::new();
         for (number, file) in self.files.iter().enumerate() {
@@ -83,7 +83,7 @@ impl Imports {
         let mut module = self.files[from].module.clone();
         let mut rest = path;
         match path.first()?.as_str() {
-            "crate" | "drainplan" => (module, rest) = (Vec::new(), &path[1..]),
+            "crate" => (module, rest) = (Vec::new(), &path[1..]),
             "self" => rest = &path[1..],
             "super" => {
                 while rest.first().is_some_and(|part| part == "super") {

@@ -5,7 +5,7 @@ use std::fs;
 
 use regex::Regex;
 
-use super::{library, root, sources};
+use super::{imports_in, root, sources};
 
 const LAYERS: [&str; 5] = ["types", "questions", "steps", "report", "all"];
 /// The parts of a draft, and what the plans share.
@@ -14,7 +14,7 @@ const PARTS: &str = "PlanState|NodeState|Findings|Targets|EvictableByNode|Waitin
 /// Returns each folder with its layer, the lowest first.
 fn table() -> Vec<(&'static str, &'static str)> {
     let page = include_str!("../../docs/development/architecture.md");
-    let table = page.split("| folder in `src/planner/` |").nth(1).unwrap();
+    let table = page.split("| folder in `crates/planner/src/planner/` |").nth(1).unwrap();
     let rows = table.lines().skip(2).take_while(|line| line.starts_with('|'));
     rows.map(|row| {
         let cells: Vec<&str> = row.split('|').map(|cell| cell.trim_matches([' ', '`', '/'])).collect();
@@ -25,7 +25,7 @@ fn table() -> Vec<(&'static str, &'static str)> {
 
 /// Returns the folder and the text of each file.
 fn files() -> Vec<(String, String)> {
-    let planner = root().join("src/planner");
+    let planner = root().join("crates/planner/src/planner");
     let mut files = Vec::new();
     for path in sources(&planner) {
         let module = path.strip_prefix(&planner).unwrap().with_extension("");
@@ -54,7 +54,7 @@ fn the_table_has_every_folder_in_the_order_of_the_layers() {
 
 #[test]
 fn folders_import_only_earlier_rows() {
-    let (table, imports) = (table(), library().between_folders_of("planner"));
+    let (table, imports) = (table(), imports_in("crates/planner/src/planner"));
     assert!(!imports.is_empty(), "no import was found");
     let row = |name: &str| table.iter().position(|(folder, _)| *folder == name).unwrap();
     let wrong = imports.iter().filter(|import| row(&import.to) > row(&import.from));

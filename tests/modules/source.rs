@@ -8,7 +8,7 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 /// A source file and what it names.
 #[derive(Debug)]
 pub struct Source {
-    /// The path below `src/`.
+    /// The path below the root of the crate.
     pub path: String,
     /// The module path, from the root of the crate.
     pub module: Vec<String>,
@@ -69,17 +69,6 @@ impl Source {
             }
         }
     }
-}
-
-/// Returns every path in a text, with `use` trees written out: `a::{b, c::d}` is `a::b` and `a::c::d`.
-pub fn paths(text: &str) -> Vec<Vec<String>> {
-    let tokens = tokens(text);
-    let mut found = Vec::new();
-    let mut at = 0;
-    while at < tokens.len() {
-        at = if is_name(&tokens[at]) { path_at(&tokens, at, &[], &mut found) } else { at + 1 };
-    }
-    found
 }
 
 /// Reads one path that starts at a name, `*` or `{`. Returns where it ends.

@@ -35,7 +35,7 @@ async fn take_over(cluster: &Cluster, log: &str, variables: &str) -> Result<Outs
     )
     .await?;
     // libfaketime cannot change a static program.
-    let program = env!("CARGO_BIN_EXE_drainplan-controller");
+    let program = harness::program("drainplan-controller")?.display().to_string();
     let script = format!(
         "sed s/:6443/:6444/ $KUBECONFIG >{STATE}/tmp/n3.kubeconfig
         exec env KUBECONFIG={STATE}/tmp/n3.kubeconfig {variables} {program} --lease-namespace drainplan-system &>{STATE}/logs/{log}.log"

@@ -271,7 +271,7 @@ mod tests {
         let mut events = std::pin::pin!(watcher(pods, config.timeout(15)));
         let mut said = Vec::new();
         while let Ok(Some(event)) = timeout(Duration::from_mins(1), events.next()).await {
-            let name = |pod: &WireObject| pod.meta().name.clone();
+            let name = |pod: &WireObject| pod.name().to_owned();
             said.push(match event {
                 Ok(Event::Init) => "begin".to_owned(),
                 Ok(Event::InitApply(pod)) => format!("listed {}", name(&pod)),

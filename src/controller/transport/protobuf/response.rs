@@ -209,7 +209,7 @@ pub mod tests {
     fn an_impossible_time_does_not_damage_the_message() {
         let created = field(8, &[1 << 3, 0xff, 0xff, 0xff, 0xff, 0xff, 0x7f]);
         let pod = pod(&field(1, &[field(1, b"web"), created].concat()));
-        assert_eq!((&*pod.meta().name, pod.decode_error().is_some()), ("web", true));
+        assert_eq!((pod.name(), pod.decode_error().is_some()), ("web", true));
     }
 
     #[tokio::test]

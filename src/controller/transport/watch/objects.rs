@@ -77,7 +77,7 @@ mod tests {
             let [Event::Init, Event::InitApply(pod), Event::InitDone] = events.as_slice() else {
                 panic!("{events:?}")
             };
-            assert_eq!(&*pod.meta().name, "web");
+            assert_eq!(pod.name(), "web");
         }
     }
 }

@@ -1,0 +1,32 @@
+//! Why a pod waits, and what helps.
+//!
+//! [`Explainer::judge`] tries one rule after the other (`rules`) on what is known about a pod's budget, owner and siblings
+//! (`facts`). The first rule that matches gives the reason, the outlook, the message and the remedy.
+
+mod cache;
+mod clock;
+mod explainer;
+mod facts;
+mod findings;
+mod judgement;
+mod messages;
+mod missing_pods;
+mod node_waits;
+mod remarks;
+mod rules;
+mod snapshot;
+#[cfg(test)]
+mod tests;
+
+pub use cache::{Cache, Revision};
+pub use clock::Clock;
+pub use explainer::{Explainer, FollowUp};
+pub use facts::refusals::{is_denied, reason_of_answer};
+pub use facts::storage::{is_local_storage, may_be_storage};
+pub use findings::BudgetProblem;
+pub use judgement::{Judgement, Thresholds, Treatment, Wait};
+pub use node_waits::Earlier;
+pub use rules::has_operator_rule;
+
+/// What no object of a cluster shows before a drain. Each answer that says "fine" names it.
+pub const NOT_FORESEEN: &str = "whether admission allows the evictions, evicted pods end, and their replacements are created and become Ready";

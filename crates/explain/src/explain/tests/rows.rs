@@ -1,0 +1,68 @@
+//! The rows of e2e/reasons.yaml that no end-to-end case can show.
+
+#[allow(dead_code, clippy::disallowed_methods, reason = "the end-to-end cases use the rest")]
+#[path = "../../../../../e2e/harness/rows.rs"]
+mod table;
+
+use super::*;
+use table::{Row, Said};
+
+/// Lets the plan move pods with an extra replica, and makes one replica of the Deployment such an extra one.
+fn surging(mut world: World) -> World {
+    let surge = crate::cluster::Surge { allowed: true, extra_replica: true, unowned: false };
+    world.cluster.apply_workload(Workload { surge, ..workload(WorkloadKind::Deployment, "web", 2, None) });
+    world.policy = serde_json::from_value(serde_json::json!({"surge": "WhenBlocked"})).unwrap();
+    world
+}
+
+/// Lets one operator own all budgets, which it has just written.
+fn just_written(mut world: World) -> World {
+    let operator = Some(Arc::new(owner("storage.example.dev/v1", "Cluster", "main")));
+    let budgets: Vec<Pdb> = world.cluster.budgets().map(|budget| Pdb::clone(budget)).collect();
+    for budget in budgets {
+        world.cluster.apply_budget(Pdb { operator: operator.clone(), spec_since: Some(NOW), ..budget });
+    }
+    world
+}
+
+/// For each row a world and its waiting pod.
+fn worlds() -> Vec<(&'static str, World, &'static str)> {
+    let web = || World::new().deployment("web", 3).budget("web", "maxUnavailable: 1");
+    let creating = || World::new().deployment("web", 2).creating("web-7d-1", 40);
+    vec![
+        (
+            "BudgetRefused/MayClear/negative",
+            web().change_budget(|budget| budget.status.disruptions_allowed = -1),
+            "web-7d-0",
+        ),
+        ("BudgetExhausted/MayClear/creating", creating().budget("web", "maxUnavailable: 1"), "web-7d-0"),
+        ("AwaitingSurge/MayClear", surging(creating()).budget("web", "minAvailable: 1"), "web-7d-0"),
+        ("MultipleBudgets/WillClear", just_written(web().budget("again", "maxUnavailable: 0")), "web-7d-0"),
+        ("Forbidden/MayClear", refused::before_the_authorizer_is_asked(), "web-0"),
+        (
+            "BudgetSyncFailed/NeverClears/misspelt",
+            World::new().stateful_set("web", 2).budget("web", "maxUnavailable: 1.5%"),
+            "web-0",
+        ),
+    ]
+}
+
+#[test]
+fn rows_without_a_case_are_shown_by_unit_tests() {
+    let mut rows = table::all().expect("the file can be read");
+    rows.retain(|_, row| row.unit.is_some());
+    for (name, world, pod) in worlds() {
+        let row: Row = rows.remove(name).unwrap_or_else(|| panic!("no row {name} that a unit test decides"));
+        let wait = world.judge(pod).wait.expect("the pod waits");
+        let remedy = Some(wait.next_step().to_string());
+        let said = Said {
+            reason: wait.reason.to_string(),
+            outlook: format!("{:?}", wait.outlook),
+            budgets: wait.budgets.iter().map(ToString::to_string).collect(),
+            message: wait.message.whole(),
+            remedy,
+        };
+        assert_eq!(row.compare(&said), Ok(()), "{name}");
+    }
+    assert!(rows.is_empty(), "no unit test decides {:?}", rows.keys());
+}

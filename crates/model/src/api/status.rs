@@ -1,0 +1,565 @@
+//! The status of a `DrainPlan`.
+
+use std::sync::Arc;
+
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
+use kube::KubeSchema;
+use serde::{Deserialize, Deserializer, Serialize};
+
+use super::deprecated::schema;
+use super::predictions::Predictions;
+use super::{
+    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, Message,
+    MovedOwner, NeedState, Needs, NodeCounts, NodeNames, NodePhase, NodeReason, NodeUpdate, Outlook,
+    PlanPhase, PlanWarning, Problem, Problems, RemedyKind, ReportedProblem, StoppingNode, WaitingFor,
+    WorseNode, condition, enum_values, lenient, shared,
+};
+
+/// What the controller has done, and what it waits for.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[schemars(transform = enum_values::describe, transform = schema::status)]
+pub struct DrainPlanStatus {
+    /// Generation of the spec that this status describes.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub observed_generation: Option<i64>,
+    /// The state of the plan in one word, for people. Programs should read the conditions.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub phase: Option<PlanPhase>,
+    /// Number of the current run, counted from 1. A run is one pass over the nodes. Only a plan that repeats has this field.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub run: Option<i32>,
+    /// When the plan started. From this time on, the plan was allowed to start nodes.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub started_at: Option<Time>,
+    /// Since when the plan is suspended.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub suspended_at: Option<Time>,
+    /// When the plan ended. A plan that repeats never has this field.
+    #[serde(default, deserialize_with = "lenient::optional_time", skip_serializing_if = "Option::is_none")]
+    pub finished_at: Option<Time>,
+    /// The last run that has ended. Only a plan that repeats has this field.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub last_run: Option<LastRun>,
+    /// Up to nine runs before lastRun. The latest run is listed first.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub earlier_runs: Vec<LastRun>,
+    /// Internal: when all nodes were last checked. Only a plan with preflightOnly and more than 50 nodes has this field.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub preflight_at: Option<Time>,
+    /// Since when the plan has been idle: no node is in progress, and no node can start.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub idle_since: Option<Time>,
+    /// Names in spec.nodes.names that match no node. The plan waits until you correct the names or the nodes exist.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub missing_nodes: Vec<String>,
+    /// When the plan will end if nothing changes. The controller simulates the plan on a copy of the cluster, and repeats the
+    /// simulation while the plan runs. The field is absent in clusters with more than 30,000 pods. `kubectl drainplan forecast`
+    /// shows the details.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub expected_end: Option<Time>,
+    /// When the next window opens.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub next_window: Option<Time>,
+    /// How many nodes are done. For example, 5/12 means that 5 of the plan's 12 nodes are done.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub progress: Option<String>,
+    /// What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
+    /// The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
+    /// the value begins with the check. If a failed node stops the plan, the value names that node.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub blocked_on: Option<String>,
+    /// What a person should know about the plan now, with what helps. `kubectl drainplan status` shows this list.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub problems: Option<Problems>,
+    /// Why the next pending node does not start. The field is absent when no node is pending.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub waiting_for: Option<WaitingFor>,
+    /// The nodes that need the plan. Only a plan with nodes.when or repeat: WhenNeeded has this field.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub needs: Option<Needs>,
+    /// Internal: number of control-plane nodes when the run started. While the cluster has fewer, the plan starts no
+    /// control-plane node.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub control_plane_members: Option<i32>,
+    /// Up to 10 warnings about risks that the plan has taken. With preflightOnly, these are risks that the plan would take.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<PlanWarning>,
+    /// What the next run will cost even if it succeeds, with one entry for each kind. Only a plan that waits, or that has
+    /// preflightOnly, has this field.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub impact: Vec<PlanWarning>,
+    /// Up to 10 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of shop/db".
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub would_block: Vec<String>,
+    /// Up to 10 nodes whose failed maintenance stops the plan.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub stopped_by: Vec<StoppingNode>,
+    /// Internal: up to 10 nodes that are unhealthy after their maintenance, and the last such node that was deleted.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub worse_nodes: Vec<WorseNode>,
+    /// The last result of each check.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub checks: Vec<CheckStatus>,
+    /// Internal: when the previous node was uncordoned. Earlier results of checks do not count.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub checks_from: Option<Time>,
+    /// Since when the plan has waited for nothing but its checks. timeouts.checks counts from this time.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub awaiting_checks_since: Option<Time>,
+    /// Internal: seconds that the plan has waited for its checks before a pause, such as the end of a window. They count for timeouts.checks.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub awaited_checks_seconds: i32,
+    /// Internal: since when the plan has waited only for its checks, or for other plans with an identical check. Among these
+    /// plans, the plan that has waited longest goes first.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub awaiting_turn_since: Option<Time>,
+    /// Names of the canary nodes that were deleted before the end of pace.canary.soak. After three lost canaries, the plan starts
+    /// no more nodes.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub lost_canaries: Vec<String>,
+    /// Internal: whether pods with resource claims or another scheduler have found the room that their requests suggested.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub predictions: Option<Predictions>,
+    /// Internal: up to 100 nodes that a repeating plan has maintained within the last 24 hours.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub maintained: Vec<MaintainedNode>,
+    /// Internal: the problems that have had their chat message, for as long as they last.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub reported: Vec<ReportedProblem>,
+    /// The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub jobs: Vec<JobStatus>,
+    /// Internal: how many times the plan has started a node with Jobs, in all runs.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub job_attempts: i32,
+    /// Number of nodes in each phase.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub node_counts: Option<NodeCounts>,
+    /// Number of evicted, waiting and terminating pods.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub pod_counts: Option<PodCounts>,
+    /// Conditions: Ready, Reconciling, Stalled, DrainBlocked, WindowOpen, NodesHealthy, ChecksPassed and PreflightPassed.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    #[x_kube(merge_strategy = ListMerge::Map(vec!["type".into()]))]
+    pub conditions: Vec<Condition>,
+    /// All nodes in progress, and up to 100 other nodes. The other nodes have ended, are blocked, or wait because another plan or
+    /// tool works on them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub nodes: Vec<NodeStatus>,
+    /// Names of nodes that are done and not listed in nodes.
+    #[serde(default, skip_serializing_if = "NodeNames::is_empty")]
+    pub more_done: NodeNames,
+    /// Names of nodes that have failed and are not listed in nodes.
+    #[serde(default, skip_serializing_if = "NodeNames::is_empty")]
+    pub more_failed: NodeNames,
+    /// Names of nodes that were skipped and are not listed in nodes.
+    #[serde(default, skip_serializing_if = "NodeNames::is_empty")]
+    pub more_skipped: NodeNames,
+    /// Internal: nodes that were uncordoned to resolve a deadlock with another node. They are started again after all others.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub yielded: Vec<YieldedNode>,
+    /// Internal: nodes that were uncordoned because an operator did not move its pod. They are started again when the pod, its
+    /// budget or the spec has changed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unanswered: Vec<UnansweredNode>,
+    /// Deployments that run an extra replica until one of their pods has moved (pods.surge). The list also has the Deployments
+    /// for which this move has failed.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub surges: Vec<SurgedDeployment>,
+    /// The workloads whose pods this plan evicts. A workload stays in the list until it has as many available pods as it had
+    /// Ready pods before.
+    #[serde(with = "shared", default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<MovedOwner>")]
+    pub moved: Vec<Arc<MovedOwner>>,
+    /// The PodDisruptionBudgets (PDBs) that select waiting pods. The controller computes their numbers from the pods.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub budgets: Vec<BudgetStatus>,
+}
+
+impl DrainPlanStatus {
+    /// Returns the listed problems. The status of an earlier controller has none.
+    #[must_use]
+    pub fn problems(&self) -> &[Problem] {
+        self.problems.as_ref().map_or(&[], |problems| &problems.items)
+    }
+
+    /// Returns what the plan does about a node that needs it.
+    #[must_use]
+    pub fn need_of(&self, node: &str) -> Option<NeedState> {
+        Some(self.needs.as_ref()?.node(node)?.state)
+    }
+
+    /// Whether the plan has ended, or is between two runs.
+    #[must_use]
+    pub fn run_has_ended(&self) -> bool {
+        self.finished_at.is_some() || self.ended_run().is_some()
+    }
+
+    /// Returns the current run if it has ended and another one may follow.
+    #[must_use]
+    pub fn ended_run(&self) -> Option<&LastRun> {
+        self.last_run.as_ref().filter(|last| last.run == self.current_run())
+    }
+
+    /// Returns the runs that have ended, the latest first.
+    #[must_use]
+    pub fn runs(&self) -> Vec<&LastRun> {
+        self.last_run.iter().chain(&self.earlier_runs).collect()
+    }
+
+    /// Returns the condition of a type.
+    #[must_use]
+    pub fn condition(&self, type_: &str) -> Option<&Condition> {
+        self.conditions.iter().find(|found| found.type_ == type_)
+    }
+
+    /// Returns the reason of the condition `Stalled`, if the plan has it.
+    #[must_use]
+    pub fn stalled_reason(&self) -> Option<&str> {
+        self.condition(condition::STALLED).map(|found| &*found.reason)
+    }
+
+    /// Returns the number of the current run.
+    #[must_use]
+    pub fn current_run(&self) -> i32 {
+        self.run.unwrap_or(1)
+    }
+}
+
+/// Number of pods on the plan's nodes.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct PodCounts {
+    /// Number of pods that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number includes
+    /// pods that are still terminating.
+    pub evicted: i32,
+    /// Pods that cannot be evicted now.
+    pub waiting: i32,
+    /// Pods that are terminating.
+    pub terminating: i32,
+}
+
+/// A node of the plan.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct NodeStatus {
+    /// Name of the node.
+    pub name: String,
+    /// UID of the node. A node that is created again with the same name is another node.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub uid: String,
+    /// Phase of the node.
+    pub phase: NodePhase,
+    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/how-a-plan-works.md lists all stages.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
+    pub stage: Option<String>,
+    /// Why the node is in this phase, as one word. docs/reasons.md lists all reasons.
+    #[serde(default, deserialize_with = "node_reason", skip_serializing_if = "Option::is_none")]
+    #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
+    pub reason: Option<String>,
+    /// Why the node is in this phase, as a sentence.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub message: Option<String>,
+    /// Internal: the message with its times and commands kept apart. The field is absent if the message has none.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub message_parts: Option<crate::api::Message>,
+    /// What the maintenance has changed on the machine.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub update: Option<NodeUpdate>,
+    /// Since when a node in progress has this reason.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub reason_since: Option<Time>,
+    /// The longest wait of the node or of one of its pods since the plan started the node. A wait counts only when it has ended.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub longest_wait: Option<LongestWait>,
+    /// When the node was started.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub started_at: Option<Time>,
+    /// During the drain, the node must be empty by this time. During the maintenance, the maintenance must end by this time.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub deadline: Option<Time>,
+    /// When the node became empty. The maintenance of the node begins at this time.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub drained_at: Option<Time>,
+    /// Boot ID of the node when its maintenance began.
+    #[serde(
+        default,
+        rename = "bootID",
+        deserialize_with = "lenient::value",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub boot_id: Option<String>,
+    /// Version of the kubelet when the maintenance began.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub kubelet_version: Option<String>,
+    /// The progress of the node's maintenance.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub maintenance: Option<MaintenanceStatus>,
+    /// The state of a canary, a node on which the plan tests the maintenance first (pace.canary). Other nodes lack this field.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub canary: Option<CanaryPhase>,
+    /// When the node was done, failed or skipped.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub finished_at: Option<Time>,
+    /// Number of pods that still have to leave the node, including waiting and terminating pods.
+    pub pods_left: i32,
+    /// Number of pods in podsLeft that are terminating.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub pods_terminating: i32,
+    /// Number of pods of this node that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number
+    /// includes pods that are still terminating.
+    pub pods_evicted: i32,
+    /// Pods that cannot be evicted now, at most 20.
+    #[serde(
+        default,
+        serialize_with = "shared::serialize",
+        deserialize_with = "shared::deserialize_lenient",
+        skip_serializing_if = "Vec::is_empty"
+    )]
+    #[schemars(with = "Vec<WaitingPod>")]
+    pub waiting: Vec<Arc<WaitingPod>>,
+    /// Number of waiting pods that are not listed in waiting.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub more_waiting: i32,
+    /// Internal: UIDs of pods that an operator has to move and has not reacted to yet, at most 20. The other pods are not evicted
+    /// meanwhile.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub awaiting_operators: Vec<String>,
+    /// Internal: since when the node has waited only for the pods in awaitingOperators. timeouts.operator counts from this time.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub awaiting_operators_since: Option<Time>,
+    /// Internal: the PodDisruptionBudgets of the node's primaries, such as shop/db-primary, until each selects a Ready pod on another node.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub switchovers: Vec<String>,
+    /// Internal: since when the operators of all switchovers have reacted, or when the last switchover has ended.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub switchovers_since: Option<Time>,
+    /// When the plan began to delete the pods that remained at the deadline (onNodeTimeout: DeletePods). timeouts.termination
+    /// counts from this time.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub deleting_since: Option<Time>,
+    /// Internal: pods that were created on this node although the node was cordoned. The list has at most two pods of a workload.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub returned: Vec<ReturnedPod>,
+    /// Internal: up to 10 PodDisruptionBudgets, such as shop/db. Their pods leave this node first, because the other nodes have
+    /// too little free capacity for all pods.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub awaiting_room: Vec<String>,
+    /// Internal: up to 20 pods of this node that tolerate the cordon, usually one for each workload. Their replacements may be
+    /// scheduled to this node again.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tolerating: Vec<ReturnedPod>,
+    /// Internal: since when the empty node has waited for the replacements of the pods in tolerating to get other nodes.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub empty_since: Option<Time>,
+    /// Internal: how often the node was uncordoned before, because an operator did not move its pod.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub times_unanswered: i32,
+    /// Internal: up to 32 VolumeAttachments that nothing used when the drain began. The node does not wait for them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unused_attachments: Vec<String>,
+}
+
+impl NodeStatus {
+    /// Returns the message with its times and commands.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn said(&self) -> Option<Message> {
+        self.message_parts.clone().or_else(|| self.message.as_deref().map(Message::from))
+    }
+
+    /// Returns from when on the work on the empty node could begin, if load balancers get this time to remove the node.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn work_from(&self, leaving: Option<jiff::SignedDuration>) -> Option<jiff::Timestamp> {
+        let drained = self.drained_at.as_ref()?;
+        let excluded = self.maintenance.as_ref().and_then(|course| course.excluded_since.as_ref());
+        Some(super::after(excluded.unwrap_or(drained).0, leaving.unwrap_or_default()).max(drained.0))
+    }
+
+    /// Returns the first pod with the worst outlook.
+    #[doc(hidden)]
+    pub fn worst_pod(&self) -> Option<&WaitingPod> {
+        self.waiting.iter().rev().max_by_key(|pod| pod.outlook).map(AsRef::as_ref)
+    }
+
+    /// Returns the listed waiting pods.
+    pub fn waiting(&self) -> impl Iterator<Item = &WaitingPod> {
+        self.waiting.iter().map(AsRef::as_ref)
+    }
+
+    /// Whether the node needs no upgrade, so that the plan has not touched it.
+    #[must_use]
+    pub fn is_up_to_date(&self) -> bool {
+        self.reason.as_deref() == Some(NodeReason::UpToDate.as_str())
+    }
+
+    /// Returns how many pods are gone, and of how many. A terminating pod counts as evicted but still exists.
+    #[must_use]
+    pub fn pods_gone(&self) -> (i32, i32) {
+        let gone = self.pods_evicted.saturating_sub(self.pods_terminating).max(0);
+        (gone, gone.saturating_add(self.pods_left))
+    }
+}
+
+/// Reads the reason of a node, also under its deprecated name.
+fn node_reason<'de, D: Deserializer<'de>>(from: D) -> Result<Option<String>, D::Error> {
+    let reason: Option<String> = lenient::value(from)?;
+    let is_deprecated = reason.as_deref() == Some("HandOffTimedOut");
+    Ok(if is_deprecated { Some(NodeReason::MaintenanceTimedOut.to_string()) } else { reason })
+}
+
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks for a reference")]
+fn is_zero(value: &i32) -> bool {
+    *value == 0
+}
+
+/// A node that was uncordoned to resolve a deadlock with an older node, and is Pending again.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct YieldedNode {
+    /// Name of the node.
+    pub name: String,
+    /// UID of the node.
+    pub uid: String,
+    /// Name of the other node in the deadlock. The plan does not start this node while the other node is in progress.
+    pub to: String,
+    /// When the node was uncordoned.
+    pub at: Time,
+    /// Number of pods that had been evicted from the node by then.
+    pub pods_evicted: i32,
+    /// Why the node was uncordoned, as a sentence.
+    pub message: String,
+}
+
+/// A node that was uncordoned because an operator did not move its pod.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct UnansweredNode {
+    /// Name of the node.
+    pub name: String,
+    /// UID of the node.
+    pub uid: String,
+    /// When the node was uncordoned.
+    pub at: Time,
+    /// UIDs of the pods that no operator has moved. The node is Blocked for a minute, unless they or their budgets change.
+    #[serde(default)]
+    pub pods: Vec<String>,
+    /// How often the node was uncordoned for this reason. After three times, only a change of the spec starts the node again.
+    #[serde(default)]
+    pub times: i32,
+    /// Number of pods that had been evicted from the node by then.
+    #[serde(default)]
+    pub pods_evicted: i32,
+}
+
+/// A pod on a node that is being drained, and its controller.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ReturnedPod {
+    /// UID of the pod.
+    pub pod: String,
+    /// UID of the pod's controller.
+    pub owner: String,
+}
+
+/// A Deployment that runs an extra replica until one of its pods has moved. The status lists it before its scale is changed.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SurgedDeployment {
+    /// Namespace of the Deployment.
+    pub namespace: String,
+    /// Name of the Deployment.
+    pub name: String,
+    /// UID of the Deployment.
+    pub uid: String,
+    /// Name of the pod that moves.
+    pub pod: String,
+    /// UID of the pod that moves.
+    #[serde(rename = "podUID")]
+    pub pod_uid: String,
+    /// Name of the node that the pod leaves.
+    #[serde(default)]
+    pub node: String,
+    /// The original number of replicas. The plan scales the Deployment back to this number.
+    pub replicas: i32,
+    /// When the plan decided to add a replica. After a failed attempt, this is the time of the failure.
+    pub since: Time,
+    /// Whether the plan has added the replica. After a failed attempt, true means that the plan still has to remove the replica.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub scaled: bool,
+    /// Number of the attempt, counted from 1.
+    #[serde(default)]
+    pub attempt: i32,
+    /// Why the pod was not moved. The plan makes up to three attempts, 5 minutes apart, unless the Deployment has more replicas
+    /// than before. The plan also tries again when its spec changes.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub failure: Option<String>,
+}
+
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks for a reference")]
+fn is_false(value: &bool) -> bool {
+    !value
+}
+
+/// A pod that cannot be evicted now, and why.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct WaitingPod {
+    /// Namespace of the pod.
+    pub namespace: String,
+    /// Name of the pod.
+    pub pod: String,
+    /// PodDisruptionBudgets that select the pod, at most 10.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub budgets: Vec<String>,
+    /// Why the pod waits, as one word. docs/reasons.md lists all reasons.
+    #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
+    pub reason: String,
+    /// Whether waiting helps.
+    pub outlook: Outlook,
+    /// Why the pod waits, with names and numbers, and what to change.
+    pub message: String,
+    /// What to change. This field repeats the end of the message, and is absent if the status would be too large.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub remedy: Option<String>,
+    /// The kind of action that the remedy suggests first.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub remedy_kind: Option<RemedyKind>,
+    /// Since when the pod waits for this reason.
+    pub since: Time,
+}
+
+/// A PodDisruptionBudget that selects waiting pods.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct BudgetStatus {
+    /// Namespace of the PodDisruptionBudget.
+    pub namespace: String,
+    /// Name of the PodDisruptionBudget.
+    pub name: String,
+    /// Recomputed numbers.
+    #[serde(flatten)]
+    pub numbers: BudgetNumbers,
+    /// The numbers in the PodDisruptionBudget's own status. The field is present only if they differ from the computed numbers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reported: Option<BudgetNumbers>,
+    /// Number of pods on the plan's nodes that wait for this PodDisruptionBudget.
+    pub waiting_pods: i32,
+}
+
+/// The numbers in the status of a PodDisruptionBudget.
+#[derive(KubeSchema, Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct BudgetNumbers {
+    /// Number of pods that the PodDisruptionBudget expects.
+    pub expected_pods: i32,
+    /// Number of pods that are healthy now.
+    pub current_healthy: i32,
+    /// Number of pods that must stay healthy.
+    pub desired_healthy: i32,
+    /// Number of evictions that the PodDisruptionBudget allows now.
+    pub disruptions_allowed: i32,
+}

@@ -1,0 +1,82 @@
+//! How one screen or chat message writes times and the names of nodes.
+
+use jiff::Timestamp;
+use jiff::tz::TimeZone;
+
+use super::message::Message;
+use super::spec::DrainPlan;
+use super::status::DrainPlanStatus;
+
+/// One time zone, and the domain of the nodes, which sentences leave out.
+#[derive(Debug, Clone)]
+pub struct Wording {
+    pub now: Timestamp,
+    zone: TimeZone,
+    domain: String,
+}
+
+impl Wording {
+    /// Without a zone, times are in UTC.
+    #[must_use]
+    pub fn new(zone: Option<TimeZone>, now: Timestamp) -> Self {
+        Self { now, zone: zone.unwrap_or(TimeZone::UTC), domain: String::new() }
+    }
+
+    /// Takes the time zone of the windows of several plans, if they agree.
+    pub fn of_plans<'p>(plans: impl Iterator<Item = &'p DrainPlan>, now: Timestamp) -> Self {
+        let mut zones = plans.filter_map(|plan| plan.spec.time_zone());
+        Self::new(zones.next().filter(|first| zones.all(|other| other == *first)), now)
+    }
+
+    /// Takes the domain that all nodes of a cluster share.
+    #[must_use]
+    pub fn with_nodes<'n>(mut self, names: impl Iterator<Item = &'n str>) -> Self {
+        super::problem::shared_domain(names).clone_into(&mut self.domain);
+        self
+    }
+
+    /// Takes that domain from a status.
+    #[must_use]
+    pub fn with_nodes_of(mut self, status: &DrainPlanStatus) -> Self {
+        self.domain =
+            status.problems.as_ref().map(|problems| problems.node_domain.clone()).unwrap_or_default();
+
+        self
+    }
+
+    /// Formats a time. It has its date unless that is today.
+    #[must_use]
+    pub fn time(&self, at: Timestamp) -> String {
+        let at = at.to_zoned(self.zone.clone());
+        let is_today = at.date() == self.zone.to_datetime(self.now).date();
+        at.strftime(if is_today { "%H:%M %Z" } else { "%a %Y-%m-%d %H:%M %Z" }).to_string()
+    }
+
+    #[must_use]
+    pub fn node<'n>(&self, name: &'n str) -> &'n str {
+        name.strip_suffix(&self.domain).unwrap_or(name)
+    }
+
+    /// Shortens each word that is a host in that domain. A quoted name or the name of a pod stays whole.
+    #[must_use]
+    pub fn words(&self, text: &str) -> String {
+        let word = |word: &str| {
+            let name = word.trim_matches(['(', ')', ',', '.', ':', ';']);
+            if self.node(name).bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
+                word.replacen(name, self.node(name), 1)
+            } else {
+                word.to_owned()
+            }
+        };
+        text.split(' ').map(word).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns the text of a message, without its remedies.
+    #[must_use]
+    pub fn text(&self, message: &Message) -> String {
+        let parts = message.parts().into_iter();
+        parts
+            .flat_map(|(words, at)| [self.words(words), at.map(|at| self.time(at)).unwrap_or_default()])
+            .collect()
+    }
+}

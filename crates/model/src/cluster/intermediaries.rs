@@ -1,0 +1,78 @@
+//! Programs that have a say when pods are replaced: admission webhooks, autoscalers and load balancers.
+
+use std::collections::BTreeMap;
+
+use k8s_openapi::api::core::v1::Service;
+
+use super::{Operator, Pod, Requirement, Selector, Text};
+
+/// The webhooks, autoscalers and load balancers of a cluster. They are empty where they may not be read.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Intermediaries {
+    pub webhooks: Vec<Webhook>,
+    /// The names of HorizontalPodAutoscalers that scale down, by namespace and name of their Deployment.
+    pub autoscalers: BTreeMap<(Text, Text), Text>,
+    pub load_balancers: Vec<LoadBalancer>,
+}
+
+/// An admission webhook that sees new pods or evictions, and that pods of the cluster serve.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Webhook {
+    pub name: Text,
+    /// The namespace and the selector of its Service.
+    pub namespace: Text,
+    pub servers: Selector,
+}
+
+/// A Service whose load balancer sends requests to nodes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LoadBalancer {
+    pub namespace: Text,
+    pub name: Text,
+    /// Its pods, with `externalTrafficPolicy: Local`. A node then drops the requests as soon as it has none of these pods.
+    /// Otherwise each node is a target, and passes the requests on.
+    pub local_targets: Option<Selector>,
+}
+
+impl LoadBalancer {
+    /// Returns `None` for any other Service.
+    #[must_use]
+    pub fn of(service: &Service) -> Option<Self> {
+        let spec = service.spec.as_ref().filter(|spec| spec.type_.as_deref() == Some("LoadBalancer"))?;
+        let local_targets = if spec.external_traffic_policy.as_deref() == Some("Local") {
+            Some(Selector::of_service(service)?)
+        } else if spec.allocate_load_balancer_node_ports == Some(false) {
+            return None;
+        } else {
+            None
+        };
+        Some(Self {
+            namespace: service.metadata.namespace.as_deref().unwrap_or("default").into(),
+            name: service.metadata.name.as_deref()?.into(),
+            local_targets,
+        })
+    }
+
+    /// Whether a pod makes its node a target.
+    #[must_use]
+    pub fn sends_to(&self, pod: &Pod) -> bool {
+        pod.ready
+            && !pod.terminating()
+            && pod.namespace == self.namespace
+            && self.local_targets.as_ref().is_some_and(|targets| targets.matches(&pod.labels))
+    }
+}
+
+impl Selector {
+    /// Returns the selector of a Service, if it has one.
+    #[must_use]
+    pub fn of_service(service: &Service) -> Option<Self> {
+        let labels = service.spec.as_ref()?.selector.as_ref().filter(|labels| !labels.is_empty())?;
+        let requirements = labels.iter().map(|(key, value)| Requirement {
+            key: key.as_str().into(),
+            operator: Operator::In,
+            values: vec![value.as_str().into()],
+        });
+        Some(Self { requirements: requirements.collect() })
+    }
+}

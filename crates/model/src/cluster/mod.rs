@@ -1,0 +1,79 @@
+//! What is in the cluster: nodes, pods, budgets and owners as small structs with shared strings.
+//!
+//! Watch events and files fill a [`Cluster`] through the same functions, so live and offline answers are equal.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `node.rs` `pod.rs` `pdb.rs` `workload.rs` `volumes.rs` | the structs, with the fields that drainplan reads |
+//! | `wire/` | the JSON of the API server, decoded into these structs |
+//! | `index.rs` | [`Cluster`]: finds pods by node, by budget and by owner |
+//! | `observe.rs` | applies watch events to a [`Cluster`] |
+//! | `systems.rs` | what is known about single operators, such as Longhorn |
+//! | `files/` | fills a [`Cluster`] from YAML and JSON files |
+
+mod avoiding_pods;
+mod devices;
+mod drain_sign;
+mod files;
+mod index;
+mod intermediaries;
+mod interner;
+mod kind;
+mod labels;
+mod list_progress;
+mod news;
+mod node;
+mod node_autoscalers;
+mod node_indexes;
+mod node_queries;
+mod node_writes;
+mod object;
+mod observe;
+mod pdb;
+mod placement;
+mod pod;
+mod pod_indexes;
+mod resources;
+mod revisions;
+mod scaled_up;
+mod startup;
+mod surge_index;
+mod systems;
+#[cfg(test)]
+mod tests;
+mod volume_users;
+mod volumes;
+mod wire;
+mod workload;
+
+pub use devices::Devices;
+pub use drain_sign::DrainSign;
+pub use drain_sign::{FOREIGN_DRAIN, REMOVAL_TAINTS};
+pub use files::{
+    Accept, FileError, Files, Manifest, Notes, adapted_manifests, manifests, only_plan, read_text, text_of,
+    yaml_documents,
+};
+pub use index::Cluster;
+pub use intermediaries::{Intermediaries, LoadBalancer, Webhook};
+pub use kind::ObjectKind;
+pub use labels::value_of;
+pub use labels::{Labels, Operator, Requirement, SameAs, Selector, Text};
+pub use list_progress::BadObject;
+pub use news::News;
+pub use node::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, OUT_OF_SERVICE, Taint};
+pub use object::Object;
+pub use observe::{ObjectEvent, ObservedObject, is_older_version};
+pub use pdb::{Amount, BudgetKey, Pdb, PdbStatus, UnhealthyPolicy};
+pub use placement::{HostPort, NodeTerm, Placement, PodTerm, Spread, Toleration, Unmodelled};
+pub use pod::{
+    ContainerTrouble, Deletion, JOB_FINALIZER, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection,
+    RestartPolicy, Running, Start,
+};
+pub use pod_indexes::PodsOfOwner;
+pub use resources::{DEVICE_MARK, Resources, quantity};
+pub use startup::Startup;
+pub use systems::{SingleInstance, System};
+pub use volume_users::VolumeUsers;
+pub use volumes::{PersistentVolume, VolumeAttachment, Volumes};
+pub use wire::{DeviceObjects, Kind, Watched, WireObject, go_duration, kinds, placement_of};
+pub use workload::{DaemonSet, Job, Ordinals, Scale, Surge, Workload, WorkloadKind};

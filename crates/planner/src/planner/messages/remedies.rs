@@ -1,0 +1,234 @@
+//! The remedies for nodes and plans that have a command. `e2e/cases/remedies.rs` runs those that change something.
+
+use kube::ResourceExt as _;
+use serde_json::{Value, json};
+
+use crate::api::{Command, DrainPlan, JobStatus, Reason, Remedy, RemedyKind, StopEnd, StoppingNode, names};
+use crate::cluster::Pod;
+
+// --- commands that only read ---
+
+#[must_use]
+pub fn look_at_pod(pod: &Pod) -> Remedy {
+    let on_pod = |verb| Command::on_object(verb, "pod", &pod.namespace, &pod.name);
+    if pod.restarts() > 0 {
+        Remedy::run("read its log", on_pod("logs").and(["--all-containers"]))
+    } else {
+        Remedy::run("read its events", on_pod("describe"))
+    }
+}
+
+#[must_use]
+pub fn look_at_node(node: &str) -> Remedy {
+    Remedy::run("look at the node", Command::kubectl(["describe", "node", node]))
+}
+
+/// Events outlast a Job that is deleted at its deadline.
+#[must_use]
+pub fn look_at_job(job: &JobStatus) -> Remedy {
+    Remedy::run("read the events", Command::kubectl(["events", "-n", &job.namespace, "--types=Warning"]))
+}
+
+#[must_use]
+pub fn log_of_job(job: &JobStatus) -> Remedy {
+    let command =
+        Command::kubectl(["logs", "-n", &job.namespace, &format!("job/{}", job.name), "--all-containers"]);
+    Remedy::run("while the Job exists, read its log", command)
+}
+
+#[must_use]
+pub fn look_at_plan(plan: &str) -> Remedy {
+    Remedy::run("see what that plan waits for", Command::drainplan(["status", plan]))
+}
+
+#[must_use]
+pub fn explain_node(node: &str) -> Remedy {
+    Remedy::run("see what holds its pods now", Command::drainplan(["explain", "node", node]))
+}
+
+#[must_use]
+pub fn list_nodes() -> Remedy {
+    Remedy::run("compare it with the nodes", Command::kubectl(["get", "nodes", "--show-labels"]))
+}
+
+#[must_use]
+pub fn whole_impact(plan: &str) -> Remedy {
+    Remedy::run("list all of them", Command::drainplan(["forecast", plan, "--all"]))
+}
+
+#[must_use]
+pub fn check_reboot_component() -> Remedy {
+    Remedy::run(
+        "install or upgrade the reboot component (Helm: components.reboot=true), or check its pods",
+        Command::kubectl(["-n", "drainplan-reboot", "get", "pods", "-o", "wide"]),
+    )
+}
+
+// --- nodes ---
+
+#[must_use]
+pub fn uncordon(node: &str) -> Remedy {
+    Remedy::run("when the node is healthy and may take pods again", Command::kubectl(["uncordon", node]))
+}
+
+#[must_use]
+pub fn cordon_again(node: &str) -> Remedy {
+    Remedy::run(
+        "to go on, cordon the node, and uncordon it yourself afterwards",
+        Command::kubectl(["cordon", node]),
+    )
+}
+
+#[must_use]
+pub fn release(node: &str, plan: &str) -> Remedy {
+    let command =
+        Command::kubectl(["annotate", "node", node, &format!("{}={plan}", names::RELEASE), "--overwrite"]);
+    Remedy::run(format!("when the work on {node} is done"), command)
+}
+
+#[must_use]
+pub fn remove_record(node: &str) -> Remedy {
+    let command = Command::kubectl(["annotate", "node", node, &format!("{}-", names::MAINTENANCE)]);
+    Remedy::run("check the node, and then remove the annotation", command)
+}
+
+#[must_use]
+pub fn reboot(node: &str) -> Remedy {
+    Remedy::run(format!("to reboot {node} now"), Command::drainplan(["reboot", node]))
+}
+
+// --- plans ---
+
+#[must_use]
+pub fn resume(plan: &str) -> Remedy {
+    Remedy::run("to go on", Command::drainplan(["resume", plan]))
+}
+
+#[must_use]
+pub fn reboot_now(plan: &str) -> Remedy {
+    Remedy::run("if the reboots cannot wait", Command::drainplan(["reboot", "--plan", plan]))
+}
+
+fn retry(plan: &DrainPlan) -> Command {
+    let may_wait = !plan.spec.windows.is_empty() || !plan.spec.exclusions.is_empty();
+    Command::drainplan(["retry", &plan.name_any()]).and(may_wait.then_some("--now"))
+}
+
+/// Returns the way on after a run has failed for these reasons of pods.
+pub fn retry_run(plan: &DrainPlan, has_unstarted: bool, reasons: &[Reason]) -> Remedy {
+    let mut command = retry(plan).and(has_unstarted.then_some("--unstarted"));
+    let mut text = "when the cause is corrected, make a new plan for these nodes".to_owned();
+    for (field, loss) in reasons.iter().copied().filter_map(field_that_evicts) {
+        command = command.and(["--set", &format!("{field}=Evict")]);
+        text.extend(["; ", loss]);
+    }
+    Remedy::run(text, command)
+}
+
+/// Returns what ends the stop of a plan. `author` has maintained the node, unless it is deleted.
+#[must_use]
+pub fn end_stop(
+    stopped: &str,
+    author: Option<&DrainPlan>,
+    node: &StoppingNode,
+    was_undone: bool,
+) -> Vec<Remedy> {
+    if let Some(retry) = &node.retried_by {
+        return vec![look_at_plan(retry)];
+    }
+    let accept = |text| Remedy::run(text, Command::drainplan(["resume", stopped, "--accept"]));
+    let is_healthy = node.problem.is_none();
+    match (StopEnd::parse(&node.ends_by), author) {
+        (Some(StopEnd::Acceptance), _) => {
+            vec![
+                Remedy::other("remove or correct the update on the other nodes"),
+                accept("then let the plan go on"),
+            ]
+        }
+        (_, None) => {
+            vec![Remedy::other("repair the node, and check the update"), accept("then let the plan go on")]
+        }
+        (Some(StopEnd::Recovery), Some(_)) if is_healthy => Vec::new(),
+        (Some(StopEnd::Recovery), Some(plan)) => {
+            vec![Remedy::run(
+                "if the update is bad, roll it back on this node. After any reboot by hand, run",
+                retry(plan),
+            )]
+        }
+        (_, Some(plan)) if is_healthy && was_undone => {
+            vec![Remedy::run("to return the node to service", retry(plan))]
+        }
+        (_, Some(plan)) => vec![
+            Remedy::run("correct the cause, and then retry the node", retry(plan)),
+            accept("or accept the node as it is, so that the other nodes get the same update"),
+        ],
+    }
+}
+
+/// Returns a remedy that sets one field of a plan.
+fn set(plan: &str, text: &str, field: &str, value: Value) -> Remedy {
+    let patch = json!({"spec": field.rsplit('.').fold(value, |inner, name| json!({name: inner}))});
+    Remedy::edit_plan(text).by(Command::kubectl([
+        "patch",
+        "drainplan",
+        plan,
+        "--type=merge",
+        "-p",
+        &patch.to_string(),
+    ]))
+}
+
+#[must_use]
+pub fn allow_outage(plan: &str) -> Remedy {
+    let text = "add a member, remove this node from the plan, or accept an outage of the API server with \
+                spec.pace.allowControlPlaneOutage: true";
+    set(plan, text, "pace.allowControlPlaneOutage", json!(true))
+}
+
+#[must_use]
+pub fn leave_kured(namespace: &str) -> Remedy {
+    Remedy::run("to see how to remove kured", Command::drainplan(["import", "kured", "-n", namespace]))
+}
+
+#[must_use]
+pub fn end_preflight(plan: &str) -> Remedy {
+    set(plan, "to drain the nodes, remove spec.preflightOnly", "preflightOnly", Value::Null)
+}
+
+// --- pods ---
+
+/// Returns the field that allows the eviction of a pod, and what that costs.
+fn field_that_evicts(reason: Reason) -> Option<(&'static str, &'static str)> {
+    match reason {
+        Reason::LocalData => Some(("pods.emptyDir", "this deletes the data in emptyDir volumes")),
+        Reason::Unmanaged => Some(("pods.unmanaged", "nothing replaces pods without a controller")),
+        _ => None,
+    }
+}
+
+/// Adds the command to the remedy of a waiting pod. `plan` is absent if no edit of it can help.
+#[must_use]
+pub fn for_pod(remedy: Remedy, reason: Reason, namespace: &str, plan: Option<&str>) -> Remedy {
+    let is_correctable = matches!(reason, Reason::BudgetNeverAllows | Reason::BudgetCountsNone);
+    match plan.zip(field_that_evicts(reason)) {
+        Some((plan, (field, _))) => set(plan, &remedy.text, field, json!("Evict")),
+        None if is_correctable && remedy.kind == RemedyKind::EditBudget => {
+            remedy.by(Command::drainplan(["doctor", "--fix", "-n", namespace]))
+        }
+        None => remedy,
+    }
+}
+
+#[must_use]
+pub fn allow_deletions(namespace: &str) -> Remedy {
+    let label = format!("{}=true", names::ALLOW_DELETE);
+    Remedy::run(
+        "to allow the deletion",
+        Command::kubectl(["label", "namespace", namespace, &label, "--overwrite"]),
+    )
+}
+
+#[must_use]
+pub fn look_at_pods(namespace: &str) -> Remedy {
+    Remedy::run("look at the pods", Command::kubectl(["get", "pods", "-n", namespace, "-o", "wide"]))
+}

@@ -1,0 +1,67 @@
+//! Decides what to do now: which node is next, which pods to evict, when to decide again.
+//!
+//! [`decide()`] is total and deterministic: the same input gives the same output, whatever is in the [`Cache`]. What must survive a
+//! restart is in the status of each plan and in the claims on nodes ([`stored`]). A node is cordoned only after a written status
+//! lists it, so the next leader knows about it.
+
+mod accept;
+pub mod agent;
+mod cache;
+mod context;
+mod cordon;
+mod decide;
+mod decision;
+mod draft;
+mod evictions;
+mod gates;
+mod lifecycle;
+mod messages;
+mod moves;
+mod needs;
+mod node_record;
+mod order;
+mod pods;
+mod report;
+mod run;
+mod stored;
+mod warnings;
+mod windows;
+
+#[cfg(test)]
+mod tests;
+
+pub use accept::Acceptance;
+pub use cache::Cache;
+pub use cordon::report::CordonedNode;
+pub use decide::decide;
+pub use decision::event::{PlanEvent, Severity, Subject};
+pub use decision::input::{Plans, Settings, UnreadablePlan};
+pub use decision::output::{Decision, Decisions, Waits};
+pub use decision::request::{
+    Evict, JobAction, JobRequest, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange,
+};
+pub use gates::predictions::is_predictable;
+pub(crate) use messages::of_wait as message_of_wait;
+pub use messages::pod_message;
+pub use messages::remedies;
+pub use needs::claimant::Claimant;
+pub use needs::selection::{selects, shows};
+pub use pods::impact::of_nodes as impact_of;
+pub use pods::impact::problems as impact_as_problems;
+pub use pods::impact::without_room as drains_without_room;
+pub use report::changes::{StatusChange, compare as compare_status};
+pub use report::events::{between as events_between, left_cordoned};
+pub use report::news::{notices, record as record_news};
+pub use report::nodes::{
+    Audit, Blocker as NodeBlocker, LastMaintenance, NodeReport, PastFailure, last_success,
+};
+pub use report::notice::Notice;
+pub use stored::claims::Claim;
+pub use stored::marks::Mark;
+#[doc(hidden)]
+pub use stored::marks::has_drained_label as is_announced;
+pub use stored::marks::{has_drained_label, has_pending_taint};
+pub use stored::plan_state::PlanState;
+pub use warnings::set_up::has_agent as has_reboot_agent;
+pub use warnings::spec::of_spec as warnings_of_spec;
+pub use windows::calendar::{Calendar, Open};

@@ -1,0 +1,258 @@
+//! When will a drain be done? Runs a plan on a simulated copy of the cluster.
+//!
+//! The simulation runs the same planner as the controller, so the answer follows the same rules: budgets, windows, pace and
+//! time limits. What it cannot know is how long pods take. That is learnt from the pods of the same workload.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `question.rs` | the plan, the cluster, and what is assumed |
+//! | `pod_times.rs` | how long the pods of a workload take to start and to stop |
+//! | `limits.rs` | how large a simulation may be, and how many steps it may take |
+//! | `course.rs` | runs the simulation, and records when each node starts and ends and what it waits for |
+//! | `faster.rs` | which change of a budget would save time |
+//! | `pace.rs` | which change of the plan would save time |
+//! | `trials.rs` | simulates such changes, several at once |
+//! | `workers.rs` | who runs the simulations, and their progress |
+//! | `gaps.rs` | what the cluster has that the simulation does not know |
+//! | `overlay.rs` | lays manifests over the cluster, for "what if" |
+//! | `page.rs` `page.css` | the answer as a page with a timeline |
+//! | `report.rs` | the answer, as people and programs read it |
+
+mod course;
+mod faster;
+mod gaps;
+mod limits;
+mod overlay;
+mod pace;
+mod page;
+mod pod_times;
+mod question;
+mod report;
+mod resolution;
+#[cfg(test)]
+mod tests;
+mod trials;
+mod workers;
+
+use std::ops::ControlFlow;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use jiff::Timestamp;
+use kube::ResourceExt as _;
+
+use crate::api::{DrainPlan, DrainPlanStatus, WarningReason};
+use crate::memory::{ExpectedCourse, Saving};
+use crate::simulate::TraceEvent;
+use course::Course;
+use trials::{Summary, Trials};
+
+pub use course::Watch;
+pub use faster::Unavailable;
+pub use gaps::NotChecked;
+pub use limits::Limit;
+pub use overlay::{lay_over, new_plan};
+pub use page::{STYLE, body, page};
+pub use question::{Assumptions, Question};
+pub use report::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait, span};
+pub use workers::{OneByOne, Progress, Workers};
+
+/// A plan by name mentions the fastest order if that saves more than this share of its remaining time, and at least so many seconds.
+const HINT_PERCENT: i64 = 20;
+const HINT_SECONDS: i64 = 60;
+
+/// Why there is no forecast.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum NoForecast {
+    #[error("there is no DrainPlan {0}; kubectl drainplan list shows all plans")]
+    NoPlan(String),
+    #[error("DrainPlan {plan} has ended at {at}; forecast a new plan with -f FILE")]
+    HasEnded { plan: String, at: Timestamp },
+    #[error("no forecast for DrainPlan {plan}: {limit}")]
+    BeyondLimit { plan: String, limit: Limit },
+}
+
+/// Answers when the plan will be done, and what holds it up.
+pub fn forecast(question: &Question) -> Result<Forecast, NoForecast> {
+    forecast_on(question, &OneByOne, |_| ())
+}
+
+/// Answers like [`forecast`], with any number of workers. `first` gets the answer before it has budgets and advice.
+pub fn forecast_on(
+    question: &Question,
+    workers: &impl Workers,
+    first: impl FnOnce(&Forecast),
+) -> Result<Forecast, NoForecast> {
+    let plan = find(question)?;
+    let (course, slowest) = range(question, plan, workers);
+    let course = course.map_err(|limit| beyond(question, limit))?;
+    let mut answer = report::report(plan, question, course.clone(), Vec::new());
+    match slowest.filter(|_| answer.ends_at.is_some()) {
+        Some(Ok(slow)) => {
+            answer.slowest = Some(slowest_of(&report::report(plan, question, slow, Vec::new())));
+        }
+        Some(Err(limit)) => answer.slowest_declined = Some(limit.to_string()),
+        None => {}
+    }
+    // The simulation takes labels and reboots for granted, and sees no blocked node that it does not drain.
+    let foreseen =
+        plan.status.iter().flat_map(|status| &status.warnings).filter(|warning| warning.foresees_failure());
+    answer.warnings.extend(
+        foreseen
+            .filter(|warning| {
+                answer.nodes.is_empty() || warning.reason != WarningReason::NodesWouldBlock.as_str()
+            })
+            .cloned(),
+    );
+    first(&answer);
+    let mut trials = Trials::new(question, plan, &course, workers);
+    trials.prepare([pace::trials(question, plan, &course), faster::trials(question, &course)].concat());
+    // The pace saves most, so it gets its trials before the budgets do.
+    for trial in pace::trials(question, plan, &course) {
+        trials.get(&trial);
+    }
+    let budgets = faster::changes(question, &course, &mut trials).into_iter().map(report::budget).collect();
+    let pace::Advice { faster_by, enough_nodes, cordon_limit } =
+        pace::advice(question, plan, &course, &mut trials);
+    Ok(Forecast {
+        budgets,
+        faster_by,
+        enough_nodes,
+        cordon_limit,
+        advice_stopped_early: trials.has_stopped,
+        ..answer
+    })
+}
+
+type Simulated = Result<Course, Limit>;
+
+/// Simulates the plan as expected, and with pods that use their whole grace period. The second simulation is left out if the question
+/// says how long pods take, and given up if the first one has no end.
+fn range(question: &Question, plan: &DrainPlan, workers: &impl Workers) -> (Simulated, Option<Simulated>) {
+    if question.assumptions.termination.is_some() {
+        return (expected(question, plan, workers), None);
+    }
+    let is_needed = AtomicBool::new(true);
+    let mut courses = workers.map(&[false, true], |is_slowest| {
+        if *is_slowest {
+            return slowest(question, plan, &is_needed);
+        }
+        let course = expected(question, plan, workers);
+        if course.as_ref().is_ok_and(|course| course.ended_at.is_some()) {
+            workers.report(Progress::Slowest);
+        } else {
+            is_needed.store(false, Ordering::Relaxed);
+        }
+        course
+    });
+    (courses.remove(0), courses.pop())
+}
+
+/// Simulates the plan, and reports how many of its nodes have ended.
+fn expected(question: &Question, plan: &DrainPlan, workers: &impl Workers) -> Simulated {
+    course::run_watched(question, plan, &mut |_, trace| {
+        for event in trace {
+            if let TraceEvent::StatusWritten { plan, .. } = event
+                && plan.metadata.name.as_ref() == Some(&question.plan)
+                && let Some(nodes) = plan.status.as_ref().and_then(|status| status.node_counts.as_ref())
+            {
+                let ended = nodes.done.saturating_add(nodes.failed).saturating_add(nodes.skipped);
+                workers.report(Progress::Plan { ended, total: nodes.total });
+            }
+        }
+        ControlFlow::Continue(())
+    })
+}
+
+/// Simulates the plan with pods that use their whole grace period, as long as that is needed.
+fn slowest(question: &Question, plan: &DrainPlan, is_needed: &AtomicBool) -> Simulated {
+    let mut question = question.clone();
+    // No pod takes longer than its grace period.
+    question.assumptions.termination = Some(Duration::MAX);
+    course::run_watched(&question, plan, &mut |_, _| {
+        if is_needed.load(Ordering::Relaxed) { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+    })
+}
+
+fn slowest_of(slow: &Forecast) -> Slowest {
+    Slowest {
+        ends_at: slow.ends_at,
+        seconds: slow.seconds,
+        fits_window: slow.fits_window,
+        blocked_nodes: slow.blocked_nodes(),
+    }
+}
+
+/// Answers like [`forecast`], but without the slowest course and what would make the plan faster. `watch` may look at each step.
+pub fn watch(question: &Question, watch: Watch<'_>) -> Result<Forecast, NoForecast> {
+    let plan = find(question)?;
+    let course = course::run_watched(question, plan, watch).map_err(|limit| beyond(question, limit))?;
+    let costs = faster::costs(&course);
+    Ok(report::report(plan, question, course, costs))
+}
+
+/// Answers only how the plan will go, which is faster.
+#[must_use]
+pub fn expected_course(question: &Question) -> Option<ExpectedCourse> {
+    watch_expected_course(question, &mut |_, _| ControlFlow::Continue(()))
+}
+
+/// Answers like [`expected_course`]. `watch` may look at each step.
+pub fn watch_expected_course(question: &Question, watch: Watch<'_>) -> Option<ExpectedCourse> {
+    watch_compared_course(question, watch, None)
+}
+
+/// Answers like [`watch_expected_course`]. With `fastest`, a plan that ends is simulated once more, in the fastest order.
+pub fn watch_compared_course(
+    question: &Question,
+    watch: Watch<'_>,
+    fastest: Option<Watch<'_>>,
+) -> Option<ExpectedCourse> {
+    let plan = find(question).ok()?;
+    let course = match course::run_watched(question, plan, watch) {
+        Ok(course) => course,
+        Err(limit) => return Some(ExpectedCourse::declined(limit.to_string())),
+    };
+    let fastest_saves = fastest.and_then(|watch| saving_of_fastest(question, plan, &course, watch));
+    let forecast = report::report(plan, question, course, Vec::new());
+    let blocked = forecast.nodes.into_iter().filter(|node| node.blocked).map(|node| node.name);
+    Some(ExpectedCourse {
+        ends_at: forecast.ends_at,
+        fits_window: forecast.fits_window,
+        blocked: blocked.collect(),
+        declined: None,
+        fastest_saves,
+    })
+}
+
+/// Returns what the fastest order saves, if that is worth a hint and no node or pod is worse off.
+fn saving_of_fastest(
+    question: &Question,
+    plan: &DrainPlan,
+    course: &Course,
+    watch: Watch<'_>,
+) -> Option<Saving> {
+    let remaining = course.ended_at?.duration_since(course.started_at?.max(question.now)).as_secs();
+    if remaining <= HINT_SECONDS {
+        return None;
+    }
+    let (question, changed) = trials::in_fastest_order(question, plan, None);
+    let fastest = course::run_watched(&question, &changed, watch).ok()?;
+    let seconds = Summary::of(&fastest).saving_over(Summary::of(course))?;
+    let run = plan.status.as_ref().map_or(1, DrainPlanStatus::current_run);
+    let is_large = seconds >= HINT_SECONDS && seconds * 100 > remaining * HINT_PERCENT;
+    is_large.then_some(Saving { run, seconds, remaining })
+}
+
+fn beyond(question: &Question, limit: Limit) -> NoForecast {
+    NoForecast::BeyondLimit { plan: question.plan.clone(), limit }
+}
+
+fn find(question: &Question) -> Result<&DrainPlan, NoForecast> {
+    let plan = question.plans.iter().find(|plan| plan.name_any() == question.plan);
+    let plan = plan.ok_or_else(|| NoForecast::NoPlan(question.plan.clone()))?;
+    match plan.status.as_ref().and_then(|status| status.finished_at.as_ref()) {
+        Some(at) => Err(NoForecast::HasEnded { plan: question.plan.clone(), at: at.0 }),
+        None => Ok(plan),
+    }
+}

@@ -1,0 +1,65 @@
+//! A simulated cluster and clock, with the controller in it. `make fuzz` searches for errors with it.
+//!
+//! The controller runs the same [`crate::planner::decide`] and [`crate::reconciler::Reconciler`] as in production. Around it
+//! are simple models of the API server, the disruption controller, the controllers that create pods, the scheduler and the
+//! kubelets. A seed and a list of `ScenarioStep`s determine all events, so every simulation can be repeated.
+//!
+//! The way through the files:
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `setup.rs` `trace.rs` | what goes in (objects) and what comes out, as data |
+//! | `load.rs` | a copy of a real cluster instead of new objects |
+//! | `store.rs` `server.rs` | the API server: its objects and its responses |
+//! | `state.rs` `components.rs` `process.rs` `call.rs` | the state of everything else, and the events to come |
+//! | `disruption.rs` `surges.rs` `workloads.rs` `operators.rs` `databases.rs` `scheduler.rs` `room.rs` `new_nodes.rs` `kubelet.rs` `volumes.rs` | the components of the cluster |
+//! | `process_start.rs` `process_stop.rs` `calls.rs` `watches.rs` | the controller's processes, their requests and watches |
+//! | `maintenance.rs` `nodes.rs` | the maintenance of drained nodes |
+//! | `faults/` | scenarios: what people, machines and networks do, with an imitated autoscaler and Longhorn. Only with the feature `faults`, which tests turn on |
+//! | `world.rs` | [`World`]: handles one event after the other |
+
+mod call;
+mod calls;
+mod components;
+mod databases;
+mod disruption;
+#[cfg(any(test, feature = "faults"))]
+mod faults;
+mod kubelet;
+mod load;
+mod maintenance;
+mod new_nodes;
+mod nodes;
+mod operators;
+mod owners;
+mod process;
+mod process_start;
+mod process_stop;
+mod room;
+mod scheduler;
+mod server;
+mod setup;
+mod state;
+mod store;
+mod surges;
+#[cfg(test)]
+mod tests;
+mod trace;
+mod volumes;
+mod watches;
+mod workloads;
+mod world;
+
+pub use call::CallKind;
+#[cfg(any(test, feature = "faults"))]
+pub use faults::{CallFault, DrainPolicy, Longhorn, PlanEdit, ScenarioStep, StorageNode, Update};
+pub use load::PodTimes;
+pub(crate) use new_nodes::NEW_NODE;
+pub use process::{Process, Stream};
+pub use setup::{
+    BudgetSetup, Delay, MaintenanceSetup, MoveStrategy, NodeSetup, OperatorSetup, OwnerKind, ScaleManagers,
+    Span, Template, Timing, Work, WorkloadSetup,
+};
+pub use store::Store;
+pub use trace::TraceEvent;
+pub use world::World;

@@ -1,0 +1,407 @@
+//! The controllers that create pods: Deployments, ReplicaSets, StatefulSets, Jobs, DaemonSets and custom ones.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::components::{Owner, PodState, Roles};
+use super::databases::with_role;
+use super::operators::write_budget_of;
+use super::owners::{is_migrated, remove_pod, role, wake_owner};
+use super::setup::{MoveStrategy, OwnerKind, ScaleManagers, Template, WorkloadSetup, cpus, labels};
+use super::state::WorldState;
+use super::store::whole_second;
+use crate::api::names;
+use crate::cluster::{
+    DaemonSet, Job, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase, PodTerm, Protection,
+    Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration, Workload, WorkloadKind,
+};
+use crate::planner::SurgeChange;
+use jiff::Timestamp;
+
+/// Creates a workload. Its controller creates the pods.
+pub(super) fn add_workload(world: &mut WorldState, setup: WorkloadSetup) {
+    let key = setup.key();
+    world.store.put_namespace(&setup.namespace);
+    let (reference, deployment) = create_owner(world, &setup);
+    let has_no_controller = matches!(setup.kind, OwnerKind::Nobody | OwnerKind::Kubelet);
+    let template = Arc::new(setup.template.clone());
+    let replicas = setup.replicas;
+    let operator = setup.operator;
+    let roles = operator.filter(|it| it.moves == MoveStrategy::Role).map(|_| Roles::of_workload(&setup.name));
+    let owner = Owner {
+        setup,
+        reference,
+        deployment,
+        template,
+        created: 0,
+        model: None,
+        instances: Vec::new(),
+        first_ordinal: 0,
+        succeeded: BTreeSet::new(),
+    };
+    world.owners.insert(key.clone(), owner);
+    if has_no_controller {
+        for _ in 0..replicas {
+            create_pod(world, &key, None, None);
+        }
+    }
+    if let Some(operator) = operator {
+        world.operators.entry(key.clone()).or_default().roles = roles;
+        write_budget_of(world, &key, operator.moves);
+    }
+}
+
+fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<OwnerRef>>, Option<Text>) {
+    let (namespace, name): (Text, Text) = (setup.namespace.as_str().into(), setup.name.as_str().into());
+    let uid = world.store.new_uid(&setup.name);
+    let reference = |api_version: &str, kind: &str, name: &Text, uid: &Text| {
+        Arc::new(OwnerRef {
+            api_version: api_version.into(),
+            kind: kind.into(),
+            name: name.clone(),
+            uid: uid.clone(),
+        })
+    };
+    let workload = |kind: WorkloadKind, name: &Text, uid: &Text, owner: Option<Arc<OwnerRef>>| Workload {
+        kind,
+        namespace: namespace.clone(),
+        name: name.clone(),
+        uid: uid.clone(),
+        replicas: setup.replicas,
+        min_ready_seconds: 0,
+        owner,
+        template_labels: labels(&setup.template.labels),
+        replica_failure: None,
+        ordinals: Ordinals::default(),
+        surge: Surge {
+            allowed: kind == WorkloadKind::Deployment,
+            extra_replica: false,
+            unowned: setup.scale_managers != ScaleManagers::Recorded,
+        },
+    };
+    match setup.kind {
+        OwnerKind::Deployment => {
+            world.store.put_workload(workload(WorkloadKind::Deployment, &name, &uid, None));
+            let owner = reference("apps/v1", "Deployment", &name, &uid);
+            let set_name: Text = format!("{name}-5d4f").into();
+            let set_uid = world.store.new_uid(&set_name);
+            world.store.put_workload(workload(WorkloadKind::ReplicaSet, &set_name, &set_uid, Some(owner)));
+            (Some(reference("apps/v1", "ReplicaSet", &set_name, &set_uid)), Some(uid))
+        }
+        OwnerKind::ReplicaSet => {
+            world.store.put_workload(workload(WorkloadKind::ReplicaSet, &name, &uid, None));
+            (Some(reference("apps/v1", "ReplicaSet", &name, &uid)), None)
+        }
+        OwnerKind::StatefulSet { .. } => {
+            world.store.put_workload(workload(WorkloadKind::StatefulSet, &name, &uid, None));
+            (Some(reference("apps/v1", "StatefulSet", &name, &uid)), None)
+        }
+        OwnerKind::Job => {
+            let job = Job {
+                fails_by_eviction: false,
+                namespace,
+                name: name.clone(),
+                uid: uid.clone(),
+                finished: false,
+                ttl_seconds: None,
+                parallelism: setup.replicas,
+            };
+            world.store.put_job(job);
+            (Some(reference("batch/v1", "Job", &name, &uid)), None)
+        }
+        OwnerKind::DaemonSet => {
+            world.store.put_daemon_set(DaemonSet {
+                namespace,
+                name: name.clone(),
+                uid: uid.clone(),
+                ..DaemonSet::default()
+            });
+            (Some(reference("apps/v1", "DaemonSet", &name, &uid)), None)
+        }
+        OwnerKind::Custom { has_scale } => {
+            let owner = reference("example.com/v1", "Fleet", &name, &uid);
+            let scale = if has_scale {
+                Scale::Replicas { uid: uid.clone(), replicas: setup.replicas }
+            } else {
+                Scale::NoScale(Scale::no_subresource("fleets.example.com").into())
+            };
+            world.store.put_scale(&uid, scale);
+            (Some(owner), None)
+        }
+        OwnerKind::Nobody | OwnerKind::Kubelet => (None, None),
+    }
+}
+
+/// Sets a workload's scale, for a step of the controller or for somebody else.
+pub(super) fn set_scale(world: &mut WorldState, workload: &str, replicas: i32, step: Option<&SurgeChange>) {
+    let Some(owner) = world.owners.get_mut(workload) else { return };
+    owner.setup.replicas = replicas;
+    let uid = owner.deployment.clone().or_else(|| owner.reference.as_ref().map(|own| own.uid.clone()));
+    let custom = owner.setup.kind == OwnerKind::Custom { has_scale: true };
+    let is_removed = owner.setup.scale_managers == ScaleManagers::Removed;
+    let Some(uid) = uid else { return };
+    if custom {
+        world.store.put_scale(&uid, Scale::Replicas { uid: uid.clone(), replicas });
+    } else {
+        world.store.edit_workload(&uid, |workload| {
+            workload.replicas = replicas;
+            let surge = &mut workload.surge;
+            // An update is tracked only for an object that has managed fields, and a Scale has only those of `spec.replicas`.
+            surge.unowned = is_removed || (surge.unowned && !step.is_some_and(SurgeChange::is_applied));
+            surge.extra_replica =
+                !surge.unowned && step.is_some_and(|step| step.field_manager() == names::SURGE_FIELD_MANAGER);
+        });
+    }
+    wake_owner(world, workload);
+}
+
+pub(super) fn sync_owner(world: &mut WorldState, key: &str) {
+    world.owners_due.remove(key);
+    if !world.manager_up {
+        return;
+    }
+    let Some(owner) = world.owners.get(key) else { return };
+    let kind = owner.setup.kind;
+    let replicas = owner.setup.replicas;
+    if !owner.instances.is_empty() {
+        let missing = owner.instances.iter().filter(|pod| world.store.cluster().pod(&pod.key()).is_none());
+        let names: Vec<Text> = missing.map(|pod| pod.name.clone()).collect();
+        for name in names {
+            create_pod(world, key, Some(&name), None);
+        }
+        return;
+    }
+    if let (Some(_), Some(reference)) = (&owner.deployment, &owner.reference) {
+        let uid = reference.uid.clone();
+        world.store.edit_workload(&uid, |set| set.replicas = replicas);
+    }
+    let mut pods = world.pods_of(key);
+    if world.operator_of(key).is_some() {
+        pods.retain(|pod| !is_migrated(world, key, pod));
+    }
+    match kind {
+        OwnerKind::Deployment | OwnerKind::ReplicaSet | OwnerKind::Custom { .. } => {
+            keep_count(world, key, &pods, replicas);
+        }
+        OwnerKind::StatefulSet { parallel } => keep_ordinals(world, key, &pods, replicas, parallel),
+        OwnerKind::Job => keep_job(world, key, &pods, replicas),
+        OwnerKind::DaemonSet => keep_on_nodes(world, key, &pods),
+        OwnerKind::Nobody | OwnerKind::Kubelet => {}
+    }
+}
+
+/// Creates or deletes pods until the number is right. Terminating pods do not count.
+fn keep_count(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i32) {
+    let mut active: Vec<&Arc<Pod>> =
+        pods.iter().filter(|pod| !pod.terminating() && !pod.finished()).collect();
+    let wanted = usize::try_from(replicas).unwrap_or(0);
+    for _ in active.len()..wanted {
+        create_pod(world, key, None, None);
+    }
+    let Some(surplus) = active.len().checked_sub(wanted).filter(|surplus| *surplus > 0) else { return };
+    // Pods that are not Ready are deleted first, then those with a low deletion cost.
+    active.sort_by_key(|pod| (pod.ready, pod.node.is_some(), !pod.is_deleted_first(), &pod.name));
+    for pod in active.into_iter().take(surplus) {
+        remove_pod(world, pod);
+    }
+}
+
+/// Creates the pods of a StatefulSet. A name can be used again when the old pod is gone.
+fn keep_ordinals(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i32, parallel: bool) {
+    let Some(owner) = world.owners.get(key) else { return };
+    let name = owner.setup.name.clone();
+    let first = owner.first_ordinal;
+    let by_name: foldhash::HashMap<&str, &Arc<Pod>> = pods.iter().map(|pod| (&*pod.name, pod)).collect();
+    for ordinal in first..first + replicas {
+        let pod_name = format!("{name}-{ordinal}");
+        let Some(pod) = by_name.get(pod_name.as_str()) else {
+            create_pod(world, key, Some(&pod_name), None);
+            if parallel {
+                continue;
+            }
+            return;
+        };
+        if pod.finished() && !pod.terminating() {
+            remove_pod(world, pod);
+        }
+        if !parallel && (!pod.ready || pod.terminating()) {
+            return;
+        }
+    }
+    let beyond = |pod: &&Arc<Pod>| {
+        let ordinal = pod.name.rsplit('-').next().and_then(|ordinal| ordinal.parse::<i32>().ok());
+        ordinal.is_some_and(|ordinal| ordinal >= first + replicas) && !pod.terminating()
+    };
+    if let Some(last) = pods.iter().rfind(beyond) {
+        remove_pod(world, last);
+    }
+}
+
+/// Creates pods until enough have succeeded.
+fn keep_job(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i32) {
+    let Some(owner) = world.owners.get_mut(key) else { return };
+    for pod in pods.iter().filter(|pod| pod.phase == PodPhase::Succeeded && !pod.terminating()) {
+        owner.succeeded.insert(pod.uid.clone());
+    }
+    let succeeded = owner.succeeded.len();
+    let active = pods.iter().filter(|pod| !pod.terminating() && !pod.finished()).count();
+    let wanted = usize::try_from(replicas).unwrap_or(0);
+    for _ in succeeded + active..wanted {
+        create_pod(world, key, None, None);
+    }
+    let Some(uid) =
+        world.owners.get(key).and_then(|owner| owner.reference.as_ref()).map(|own| own.uid.clone())
+    else {
+        return;
+    };
+    if succeeded >= wanted
+        && let Some(job) = world.store.cluster().job(&uid).filter(|job| !job.finished)
+    {
+        world.store.put_job(Job { finished: true, ..job.clone() });
+    }
+}
+
+/// Creates one pod on every node, even if it is cordoned.
+fn keep_on_nodes(world: &mut WorldState, key: &str, pods: &[Arc<Pod>]) {
+    let nodes: Vec<Arc<Node>> = world.store.cluster().nodes().cloned().collect();
+    let desired = i32::try_from(nodes.len()).unwrap_or(i32::MAX);
+    let set = world.reference_of(key).and_then(|set| world.store.cluster().daemon_set(&set.uid).cloned());
+    if let Some(set) = set.filter(|set| set.desired != desired) {
+        world.store.put_daemon_set(DaemonSet { desired, ..set });
+    }
+    for node in nodes {
+        if !pods.iter().any(|pod| pod.node.as_ref() == Some(&node.name)) {
+            create_pod(world, key, None, Some(node.name.clone()));
+        }
+    }
+    #[cfg(any(test, feature = "faults"))]
+    super::faults::replace_old_pods(world, key);
+}
+
+fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Option<Text>) {
+    let now = world.now;
+    let Some(owner) = world.owners.get_mut(key) else { return };
+    let placed = usize::try_from(owner.created).ok().and_then(|number| owner.setup.placed.get(number));
+    let node = node.or_else(|| placed.map(|node| Text::from(node.as_str())));
+    owner.created += 1;
+    let template = Arc::clone(&owner.template);
+    let of = owner.reference.as_ref().map_or(owner.setup.name.as_str(), |reference| &reference.name);
+    let drawn = name.is_none();
+    let name = name.map_or_else(|| format!("{of}-{:03}", owner.created), ToOwned::to_owned);
+    let is_job = owner.setup.kind == OwnerKind::Job;
+    let instance = owner.instances.iter().find(|pod| *pod.name == name);
+    if let Some(model) = instance.or(owner.model.as_ref()) {
+        let mut pod = like(model, &name, world.store.new_uid(&name), now);
+        if instance.is_some() {
+            pod.claims.clone_from(&model.claims);
+        }
+        return add_pod(world, key, pod, template);
+    }
+    let template = tied_template(&owner.setup, &template, &name).map_or(template, Arc::new);
+    let pod = Pod {
+        namespace: owner.setup.namespace.as_str().into(),
+        name: name.as_str().into(),
+        name_is_generated: drawn,
+        uid: world.store.new_uid(&name),
+        created: Some(whole_second(now)),
+        generation: 1,
+        labels: labels(&template.labels),
+        node,
+        phase: PodPhase::Pending,
+        ready: false,
+        startup_seconds: None,
+        start: None,
+        running: Running::default(),
+        pre_stop: crate::cluster::PreStop::None,
+        grace_seconds: u32::try_from(template.grace_seconds).unwrap_or(0),
+        owner: owner.reference.clone(),
+        deletion: None,
+        placement: Some(Arc::new(placement(&template))),
+        protection: None,
+        finalizers: template.finalizer.iter().map(|_| Text::from("example.com/hold")).collect(),
+        mirror: owner.setup.kind == OwnerKind::Kubelet,
+        deletion_cost: 0,
+        claims: (0..template.claims).map(|number| format!("data-{number}-{name}").into()).collect(),
+        safe_empty_dirs: 0,
+        empty_dirs: if template.empty_dir { Box::new(["scratch".into()]) } else { Box::default() },
+        restart_policy: if is_job { RestartPolicy::Never } else { RestartPolicy::Always },
+        trouble: None,
+        unschedulable: None,
+    };
+    add_pod(world, key, pod, template);
+}
+
+/// Returns the template for a pod of a StatefulSet that is tied to its node.
+fn tied_template(setup: &WorkloadSetup, template: &Template, name: &str) -> Option<Template> {
+    let (_, ordinal) = name.rsplit_once('-').filter(|_| template.tied)?;
+    let host = setup.placed.get(ordinal.parse::<usize>().ok()?)?;
+    let mut tied = template.clone();
+    tied.labels.push(("host".to_owned(), host.clone()));
+    tied.node_selector = Some(("kubernetes.io/hostname".to_owned(), host.clone()));
+    Some(tied)
+}
+
+fn add_pod(world: &mut WorldState, key: &str, mut pod: Pod, template: Arc<Template>) {
+    pod.labels = with_role(world, key, pod.labels);
+    world.count_step();
+    world.pods.insert(pod.uid.clone(), PodState::new(template, Some(key.to_owned())));
+    world.store.put_pod(pod);
+}
+
+/// Returns a new pod like the model.
+fn like(model: &Pod, name: &str, uid: Text, now: Timestamp) -> Pod {
+    // The claims of a StatefulSet's pod end with its name.
+    let claim = |claim: &Text| match claim.strip_suffix(&*model.name) {
+        Some(prefix) => Text::from(format!("{prefix}{name}")),
+        None => claim.clone(),
+    };
+    Pod {
+        name: name.into(),
+        uid,
+        created: Some(whole_second(now)),
+        node: None,
+        phase: PodPhase::Pending,
+        ready: false,
+        running: Running::default(),
+        deletion: None,
+        trouble: None,
+        unschedulable: None,
+        deletion_cost: 0,
+        protection: model
+            .protection
+            .as_ref()
+            .map(|of| Box::new(Protection { since: Some(now), ..Protection::clone(of) })),
+        claims: model.lasting_claims().map(|key| claim(&key.name)).collect(),
+        ..model.clone()
+    }
+}
+
+/// Returns the placement that the pod's spec describes.
+fn placement(template: &Template) -> Placement {
+    let one_of = |key: &str, values: &[&str]| Requirement {
+        key: key.into(),
+        operator: Operator::In,
+        values: values.iter().map(|value| Text::from(*value)).collect(),
+    };
+    let labels = template.node_selector.iter().map(|(key, value)| one_of(key, &[value]));
+    let app = template.labels.iter().find(|(key, _)| key == "app").map_or("", |(_, app)| app);
+    let siblings = PodTerm {
+        pods: Selector { requirements: vec![one_of("app", &[app, &role(app)])] },
+        topology_key: "kubernetes.io/hostname".into(),
+        ..PodTerm::default()
+    };
+    let cordon = Toleration {
+        key: "node.kubernetes.io/unschedulable".into(),
+        exists: true,
+        effect: "NoSchedule".into(),
+        ..Toleration::default()
+    };
+    Placement {
+        labels: Selector { requirements: labels.collect() },
+        terms: Vec::new(),
+        tolerations: template.tolerates_cordon.then_some(cordon).into_iter().collect(),
+        requests: cpus(template.requests),
+        apart: template.spread.then_some(siblings).into_iter().collect(),
+        ..Placement::default()
+    }
+}

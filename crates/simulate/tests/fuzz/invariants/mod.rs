@@ -1,0 +1,282 @@
+//! The invariants of the architecture page, checked after every step against the true state of the cluster.
+//!
+//! A process cannot know events that its watches have not delivered. So "after a suspension" means: at the time of the
+//! decision, the suspension was older than the oldest missing event ([`Process::behind_since`]). A process knows its
+//! own writes at once.
+//!
+//! [`Process::behind_since`]: drainplan_simulate::simulate::Process::behind_since
+
+mod budgets;
+mod deadlines;
+mod deadlock;
+mod deletions;
+mod evictions;
+mod fastest;
+mod gaps;
+mod gates;
+mod hooks;
+mod machines;
+mod maintenance;
+mod moved;
+mod neighbours;
+mod nodes;
+mod operators;
+mod own_pod;
+mod pace;
+mod promises;
+mod requests;
+mod seen;
+mod signals;
+mod statuses;
+mod surge;
+pub mod verdict;
+mod windows;
+
+use std::hash::{DefaultHasher, Hash as _};
+
+use drainplan_simulate::simulate::{TraceEvent, World};
+use jiff::Timestamp;
+
+use budgets::Budgets;
+use deadlines::Deadlines;
+use deadlock::Deadlocks;
+use deletions::Deletions;
+use evictions::Evictions;
+use gates::Gates;
+use hooks::Hooks;
+pub use machines::Machines;
+use maintenance::Maintenance;
+use moved::Moved;
+use neighbours::Neighbours;
+use nodes::Nodes;
+use operators::Operators;
+use own_pod::OwnPods;
+use pace::Pace;
+use promises::Promises;
+use requests::Requests;
+use seen::Seen;
+use signals::Signals;
+use statuses::Statuses;
+use surge::Surges;
+pub use verdict::Violation;
+use verdict::{Verdict, Wrong};
+
+/// Checks all invariants after every step.
+pub struct Checker {
+    /// The version of the store at the last check.
+    version: u64,
+    budgets: Budgets,
+    deadlines: Deadlines,
+    deadlocks: Deadlocks,
+    deletions: Deletions,
+    evictions: Evictions,
+    gates: Gates,
+    pub machines: Machines,
+    moved: Moved,
+    maintenance: Maintenance,
+    neighbours: Neighbours,
+    nodes: Nodes,
+    operators: Operators,
+    hooks: Hooks,
+    own_pods: OwnPods,
+    pace: Pace,
+    promises: Promises,
+    requests: Requests,
+    signals: Signals,
+    statuses: Statuses,
+    surges: Surges,
+    pub seen: Seen,
+    /// The last events, to find the cause of a violation.
+    pub trace: Vec<String>,
+    pub tracing: bool,
+    /// A hash of all requests and statuses with their times, if somebody has asked for one.
+    pub history: Option<DefaultHasher>,
+}
+
+impl Checker {
+    /// Creates the checks. All plans together may cordon at most `most_cordoned` nodes. Nothing but the controller changes an
+    /// `undisturbed` cluster.
+    pub fn new(world: &World, most_cordoned: Option<u32>, undisturbed: bool) -> Self {
+        Self {
+            version: 0,
+            budgets: Budgets::default(),
+            deadlines: Deadlines::default(),
+            deadlocks: Deadlocks::default(),
+            deletions: Deletions::default(),
+            evictions: Evictions::default(),
+            gates: Gates::default(),
+            machines: Machines::new(world, false),
+            moved: Moved::default(),
+            maintenance: Maintenance::default(),
+            neighbours: Neighbours::default(),
+            nodes: Nodes::new(world),
+            operators: Operators::default(),
+            hooks: Hooks::default(),
+            own_pods: OwnPods::default(),
+            pace: Pace::new(most_cordoned),
+            promises: Promises::default(),
+            requests: Requests::default(),
+            signals: Signals::default(),
+            statuses: Statuses::default(),
+            surges: Surges::new(world, undisturbed),
+            seen: Seen::default(),
+            trace: Vec::new(),
+            tracing: false,
+            history: None,
+        }
+    }
+
+    /// Checks the result of the last step.
+    pub fn look(&mut self, world: &mut World) -> Result<(), Violation> {
+        let facts = world.take_trace();
+        let verdict = self.judge(world, &facts);
+        verdict.map_err(|Wrong(invariant, message)| Self::violation(world, invariant, message))
+    }
+
+    fn judge(&mut self, world: &World, facts: &[TraceEvent]) -> Verdict {
+        // A plan also allows deletions while nothing in the cluster changes.
+        self.deletions.follow(world);
+        for fact in facts {
+            if self.tracing {
+                self.trace.extend(describe(world.now(), fact));
+            }
+            if let Some(history) = &mut self.history {
+                (world.now(), describe(world.now(), fact), content(fact)).hash(history);
+            }
+            self.seen.count(world.now(), fact);
+            self.promises.judge(world, fact)?;
+            self.evictions.judge(world, fact)?;
+            self.budgets.judge(world, fact)?;
+            self.moved.judge(world, fact)?;
+            self.gates.judge(world, fact)?;
+            self.nodes.judge(world, fact)?;
+            self.neighbours.judge(world, fact)?;
+            self.signals.judge(world, fact)?;
+            self.operators.judge(world, fact)?;
+            self.hooks.judge(world, fact)?;
+            self.statuses.judge(world, fact)?;
+            self.surges.judge(world, fact)?;
+            self.deletions.judge(world, fact)?;
+            self.maintenance.judge(world, fact)?;
+            self.machines.judge(world, fact)?;
+            gaps::judge(world, fact)?;
+            windows::judge(world, fact)?;
+            self.own_pods.judge(world, fact, &mut self.seen)?;
+            self.pace.judge(world, fact)?;
+            self.requests.judge(world, fact)?;
+            self.deadlocks.judge(world, fact)?;
+            self.deadlines.judge(world, fact)?;
+        }
+        if world.store().version() != self.version {
+            self.version = world.store().version();
+            self.budgets.count(world);
+            self.evictions.follow(world);
+            self.pace.follow(world);
+            self.deadlocks.follow(world, &mut self.seen);
+            self.surges.follow(world)?;
+        }
+        Ok(())
+    }
+
+    /// Checks the final state, when all plans have ended.
+    pub fn look_at_the_end(&mut self, world: &World) -> Result<(), Violation> {
+        let verdict = self.nodes.judge_the_end(world).and_then(|()| self.surges.judge_the_end(world));
+        let verdict = verdict.and_then(|()| self.hooks.judge_the_end());
+        verdict.map_err(|Wrong(invariant, message)| Self::violation(world, invariant, message))
+    }
+
+    pub fn violation(world: &World, invariant: &'static str, message: String) -> Violation {
+        Violation { invariant, message, at: world.now(), step: world.steps() }
+    }
+}
+
+/// Returns what a request says, beyond the line that describes it.
+fn content(fact: &TraceEvent) -> Option<String> {
+    match fact {
+        TraceEvent::Requested { what, .. } => Some(what.clone()),
+        TraceEvent::StatusWritten { plan, .. } => serde_json::to_string(&plan.status).ok(),
+        _ => None,
+    }
+}
+
+/// Describes an event in one line.
+pub fn describe(now: Timestamp, fact: &TraceEvent) -> Option<String> {
+    let what = match fact {
+        TraceEvent::StepApplied(act) => format!("acted: {act:?}"),
+        TraceEvent::Decided { .. } | TraceEvent::Requested { .. } => return None,
+        TraceEvent::EvictionSent { process, eviction } => {
+            format!("process {process} sends the eviction of {} on {}", eviction.uid, eviction.node)
+        }
+        TraceEvent::Evicted { process, eviction, code, charged, .. } => {
+            format!("eviction of {} by process {process}: {code}, charged {charged:?}", eviction.uid)
+        }
+        TraceEvent::OperatorReacted { pod } => format!("the operator of {pod} denies its eviction"),
+        TraceEvent::EvictionConcluded { process, eviction, accepted } => {
+            format!("process {process} learns: eviction of {} accepted {accepted}", eviction.uid)
+        }
+        TraceEvent::NodePatched { process, change, after, .. } => format!(
+            "process {process} patches {}: {change:?}, now unschedulable {}, {:?}",
+            after.name, after.unschedulable, after.annotations
+        ),
+        TraceEvent::CommandPatched { after, .. } => {
+            format!(
+                "a command patches {}: now unschedulable {}, {:?}",
+                after.name, after.unschedulable, after.annotations
+            )
+        }
+        TraceEvent::RebootAsked { node } => format!("the agent asks for the reboot of {}", node.name),
+        TraceEvent::Deleted { process, pod } => format!("process {process} deletes {}", pod.uid),
+        TraceEvent::Surged { process, change } => format!("process {process} does {change:?}"),
+        TraceEvent::JobStarted { job, .. } => format!("Job {} starts", job.name),
+        TraceEvent::Listed { node } => format!("pods of {node} listed"),
+        TraceEvent::StatusWritten { process, plan, .. } => {
+            let status = plan.status.as_ref()?;
+            let nodes: Vec<String> = status
+                .nodes
+                .iter()
+                .map(|node| {
+                    format!("{} {:?} {}", node.name, node.phase, node.reason.as_deref().unwrap_or(""))
+                })
+                .collect();
+            let jobs: Vec<_> = status.jobs.iter().map(|job| (&job.name, job.phase)).collect();
+            let name = plan.metadata.name.as_deref().unwrap_or_default();
+            let awaited = status.waiting_for.as_ref().map_or("", |awaited| &awaited.reason);
+            format!(
+                "process {process} writes the status of {name}: {:?} {nodes:?} {jobs:?} {awaited}",
+                status.phase
+            )
+        }
+        TraceEvent::Leads { process } => format!("process {process} leads"),
+    };
+    Some(format!("{now} {what}"))
+}
+
+/// Returns the rules of all judges.
+pub fn all_rules() -> Vec<&'static str> {
+    [
+        budgets::RULES,
+        deadlines::RULES,
+        deadlock::RULES,
+        deletions::RULES,
+        evictions::RULES,
+        fastest::RULES,
+        gaps::RULES,
+        gates::RULES,
+        hooks::RULES,
+        machines::RULES,
+        maintenance::RULES,
+        moved::RULES,
+        neighbours::RULES,
+        nodes::RULES,
+        operators::RULES,
+        own_pod::RULES,
+        pace::RULES,
+        promises::RULES,
+        requests::RULES,
+        signals::RULES,
+        statuses::RULES,
+        surge::RULES,
+        windows::RULES,
+    ]
+    .concat()
+}

@@ -1,0 +1,103 @@
+//! The year: the shipped plans run together for 52 weeks, and a person does only what their chat messages say.
+//!
+//! The invariants of the fuzzer say what must never happen. The year also checks that the work gets done.
+
+pub mod cluster;
+mod happenings;
+mod judge;
+mod kernels;
+mod person;
+
+use drainplan_model::api::{NodePhase, PlanPhase, names};
+use drainplan_planner::planner::{events_between, notices};
+use drainplan_simulate::simulate::{TraceEvent, World};
+use jiff::{SignedDuration, Timestamp};
+
+use crate::invariants::describe;
+use crate::invariants::verdict::{Verdict, Wrong};
+use happenings::{DAY, Happening, Year};
+use judge::{Figures, Judge};
+
+/// For so long the clock runs as usual before it may jump again.
+const AWAKE: SignedDuration = SignedDuration::from_secs(45);
+/// A run with so many weeks must have tested each rule.
+const LONG_RUN: u64 = 10 * 52;
+
+/// Simulates years from a seed on. Returns their figures, or the first broken promise.
+pub fn run(first: u64, years: u64, weeks: u64) -> Result<String, String> {
+    let mut figures = Figures::default();
+    for seed in first..first + years {
+        let mut year = Year::new(seed, weeks);
+        play(&mut year, &mut Judge::new(&mut figures)).map_err(|Wrong(promise, message)| {
+            format!(
+                "{promise}: {message} (at {}; make year YEARS=1 WEEKS={weeks} SEED={seed} TRACE=chat)",
+                year.world.now()
+            )
+        })?;
+    }
+    let rules = crate::coverage::table(judge::RULES, years * weeks >= LONG_RUN)?;
+    Ok(format!("{years} times {weeks} weeks from seed {first} on keep the promises\n{figures}\n{rules}"))
+}
+
+fn play(year: &mut Year, judge: &mut Judge<'_>) -> Verdict {
+    while year.world.now() < year.end {
+        year.let_happen();
+        let until = year.world.now() + AWAKE;
+        let mut is_active = true;
+        while is_active {
+            is_active = year.world.step(until);
+            for fact in year.world.take_trace() {
+                follow(year, judge, &fact)?;
+            }
+        }
+        judge.look(year)?;
+        let next = next_announced(&year.world).min(year.next_happening());
+        year.world.skip_to(next);
+    }
+    Ok(())
+}
+
+fn follow(year: &mut Year, judge: &mut Judge<'_>, fact: &TraceEvent) -> Verdict {
+    if year.trace == "all"
+        && let Some(line) = describe(year.world.now(), fact)
+    {
+        println!("{line}");
+    }
+    judge.fact(year, fact)?;
+    year.follow(fact);
+    let TraceEvent::StatusWritten { before: Some(before), plan, .. } = fact else { return Ok(()) };
+    let (name, status) =
+        (plan.metadata.name.as_deref().expect("a name"), plan.status.as_ref().expect("a status"));
+    for notice in notices(before, status, &events_between(name, before.status.as_ref(), status)) {
+        year.log(|| format!("{name} {}: {}", notice.verb, notice.sentence));
+        judge.message(year, plan, &notice)?;
+        for action in person::reads(&notice) {
+            // The cause is corrected before an uncordon lets the plan go on.
+            let is_uncordon = matches!(action, Happening::Repair(_));
+            year.after(DAY + SignedDuration::from_mins(is_uncordon.into()), action);
+        }
+    }
+    Ok(())
+}
+
+/// Returns the next time at which a status says that its plan acts. The controller would decide every 30 s until then.
+fn next_announced(world: &World) -> Timestamp {
+    let mut records =
+        world.store().cluster().nodes().filter_map(|node| node.annotations.get(names::MAINTENANCE));
+    let has_unhealthy =
+        records.any(|record| ["healthySince", "\"stable\""].iter().any(|key| record.contains(key)));
+    let mut next = world.now() + if has_unhealthy { SignedDuration::from_mins(10) } else { DAY };
+    for status in world.store().plans().filter_map(|plan| plan.status.as_ref()) {
+        let needs = status.needs.iter().flat_map(|needs| &needs.nodes).map(|need| &need.until);
+        let waits = status.waiting_for.iter().flat_map(|wait| [&wait.until, &wait.fails_at]);
+        let draining = status.nodes.iter().filter(|node| node.phase == NodePhase::Draining);
+        let deadlines = draining.map(|node| &node.deadline);
+        let times = needs.chain(waits).chain(deadlines).chain([&status.next_window]).flatten().map(|at| at.0);
+        next = times.fold(next, Timestamp::min);
+        if status.phase == Some(PlanPhase::Running) {
+            let is_in_maintenance = status.node_counts.as_ref().is_some_and(|counts| counts.maintenance > 0);
+            next = next.min(world.now() + SignedDuration::from_mins(if is_in_maintenance { 0 } else { 4 }));
+        }
+    }
+    next
+}

@@ -1,0 +1,5 @@
+//! The tests that need the harness, but no control plane.
+
+mod gitops;
+mod reasons;
+mod schedule;
