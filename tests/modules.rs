@@ -58,7 +58,7 @@ fn tables() -> BTreeMap<String, Folders> {
             directories.entry(directory.to_owned()).or_default().insert(folder.to_owned(), may_import);
         }
     }
-    assert_eq!(directories.len(), 6, "four pure crates, src/ and src/controller/: {directories:?}");
+    assert_eq!(directories.len(), 7, "four pure crates, src/ and its two folders: {directories:?}");
     directories
 }
 
@@ -140,6 +140,14 @@ fn folders_import_what_their_table_allows() {
         wrong.extend(forbidden.map(|import| format!("{} imports {}", import.file, import.to)));
     }
     assert!(wrong.is_empty(), "see the tables in docs/development/architecture.md:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn no_command_imports_another() {
+    let imports = imports_in("src/cli/commands");
+    let wrong: Vec<String> =
+        imports.iter().map(|import| format!("{} imports {}", import.file, import.to)).collect();
+    assert!(wrong.is_empty(), "move what both need to another folder of src/cli/:\n{}", wrong.join("\n"));
 }
 
 #[test]

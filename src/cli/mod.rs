@@ -1,53 +1,24 @@
-//! The commands of `kubectl drainplan`.
+//! The plugin `kubectl drainplan`. `docs/development/architecture.md` says which of its folders may import which.
 
-mod accept;
 mod args;
-mod budgets;
-mod clean_nodes;
-mod completion;
-mod connection_flags;
-mod controller_lease;
-mod doctor;
-mod drain;
-mod drains;
-mod dry_run;
-mod explain;
-mod explain_report;
-mod explain_table;
-mod failure;
-mod folders;
-mod forecast;
-mod forecast_text;
-mod gitops;
-mod go_flags;
-mod health;
-mod help;
-mod import;
-mod kustomize;
-mod lab;
-mod lists;
-mod live;
-mod new_plan;
-mod nodes;
-mod output;
-mod plans;
-mod source;
-mod status;
-mod table;
+mod commands;
+mod read;
+mod show;
+mod steps;
+mod terminal;
 #[cfg(test)]
 mod tests;
-mod threads;
-mod verify;
-mod view;
-mod waits;
-mod watch;
-mod windows;
 
 use std::process::ExitCode;
 
-use args::{Cli, Command, CompletionFor, Status};
+use args::{Cli, Command, CompletionFor};
 use clap_complete::Shell;
-use output::Outcome;
+use commands::{
+    budgets, clean_nodes, completion, create, doctor, drain, explain, forecast, import, lab, list, nodes,
+    reboot, resume, retry, status, stop, windows,
+};
+use read::request_errors;
+use terminal::output::{self, Outcome};
 
 /// Runs the command line. Returns 0 for success, 1 for an error, 2 for invalid usage and 3 for blocked.
 #[must_use]
@@ -64,7 +35,7 @@ pub fn main() -> ExitCode {
     match run(&cli) {
         Ok(outcome) => output::print(&outcome),
         Err(error) => {
-            eprintln!("error: {}", crate::api::visible_line(&failure::sentence(&error)));
+            eprintln!("error: {}", crate::api::visible_line(&request_errors::sentence(&error)));
             ExitCode::from(1)
         }
     }
@@ -79,16 +50,16 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Doctor(arguments) => wait_for(doctor::run(global, arguments)),
         Command::Forecast(arguments) => wait_for(forecast::run(global, arguments)),
         Command::Lab(arguments) => wait_for(lab::run(global, arguments)),
-        Command::Create(arguments) => wait_for(new_plan::create::run(global, arguments)),
-        Command::Reboot(arguments) => wait_for(new_plan::reboot::run(global, arguments)),
-        Command::Retry(arguments) => wait_for(new_plan::retry::run(global, arguments)),
+        Command::Create(arguments) => wait_for(create::run(global, arguments)),
+        Command::Reboot(arguments) => wait_for(reboot::run(global, arguments)),
+        Command::Retry(arguments) => wait_for(retry::run(global, arguments)),
         Command::Nodes(arguments) => wait_for(nodes::run(global, arguments)),
         Command::CleanNodes(arguments) => wait_for(clean_nodes::run(global, arguments)),
         Command::Import(args::Import::Kured { name }) => wait_for(import::run(global, name.as_deref())),
-        Command::List => wait_for(plans::list(global)),
-        Command::Stop { plan } => wait_for(plans::suspend(global, plan, true)),
-        Command::Resume { plan, accept: true, yes } => wait_for(accept::run(global, plan, *yes)),
-        Command::Resume { plan, .. } => wait_for(plans::suspend(global, plan, false)),
+        Command::List => wait_for(list::run(global)),
+        Command::Stop { plan } => wait_for(stop::run(global, plan)),
+        Command::Resume { plan, accept: true, yes } => wait_for(resume::accept::run(global, plan, *yes)),
+        Command::Resume { plan, .. } => wait_for(resume::run(global, plan)),
         Command::Completion { shell } => Ok(match shell {
             CompletionFor::Kubectl => completion::kubectl_script(),
             CompletionFor::Bash => completion::script(Shell::Bash),
@@ -99,10 +70,7 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Complete { words } => wait_for(async { Ok(completion::words(words).await) }),
         Command::Budgets => wait_for(budgets::run(global)),
         Command::Explain(arguments) => wait_for(explain::run(global, arguments)),
-        Command::Status(arguments @ Status { plan: Some(plan), .. }) => {
-            wait_for(watch::run(global, plan, arguments))
-        }
-        Command::Status(_) => wait_for(drains::run(global)),
+        Command::Status(arguments) => wait_for(status::run(global, arguments)),
     }
 }
 

@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use super::NOW;
 use crate::api::Finding;
-use crate::cli::doctor::{manifests, pauses, repairs};
+use crate::cli::commands::doctor::{manifests, pauses, repairs};
+use crate::cli::read::object_fields;
 use crate::cluster::{Manifest, Notes};
 
 fn budget(name: &str, app: &str, field: &str, value: &Value) -> Value {
@@ -27,7 +28,7 @@ fn deployment(name: &str, replicas: u32, more: &Value) -> Value {
 fn diagnose(objects: Vec<Value>) -> Vec<(String, Finding, Option<Value>)> {
     let manifest = |object| Manifest { object, file: "web.yaml".to_owned(), document: 1 };
     let mut manifests: Vec<Manifest> = objects.into_iter().map(manifest).collect();
-    manifests::set_namespace(&mut manifests, "shop");
+    object_fields::set_namespace(&mut manifests, "shop");
     let manifests: Vec<&Manifest> = manifests.iter().collect();
     let budgets = manifests::budgets(&manifests);
     let found = repairs::diagnose(&manifests::cluster(&manifests, &mut Notes::default()), &budgets, NOW);
@@ -157,7 +158,7 @@ fn remarks_on_pods_behind_a_service_that_stop_at_once() {
     ];
     let mut manifests =
         objects.map(|object| Manifest { object, file: "web.yaml".to_owned(), document: 1 }).to_vec();
-    manifests::set_namespace(&mut manifests, "shop");
+    object_fields::set_namespace(&mut manifests, "shop");
     let manifests: Vec<&Manifest> = manifests.iter().collect();
     let services = pauses::services(&manifests);
     let remarks = pauses::remarks(&manifests::cluster(&manifests, &mut Notes::default()), &services);

@@ -2,9 +2,9 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::cli::forecast::objects;
-use crate::cli::forecast_text::{advice, first_answer};
-use crate::cli::view::layout::Layout;
+use crate::cli::commands::forecast::objects;
+use crate::cli::commands::forecast::text::{advice, first_answer};
+use crate::cli::terminal::layout::Layout;
 use crate::forecast::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait};
 
 const START: Timestamp = Timestamp::constant(1_798_322_400, 0);

@@ -7,8 +7,8 @@ use unicode_width::UnicodeWidthStr;
 
 use super::NOW;
 use crate::api::PodPolicy;
-use crate::cli::explain_report::ExplainReport;
-use crate::cli::explain_table;
+use crate::cli::show::explain_report::ExplainReport;
+use crate::cli::show::explain_table;
 use crate::cluster::{Cluster, Files, Pod};
 use crate::memory::Memory;
 

@@ -14,9 +14,11 @@ use serde_json::json;
 
 use super::args::Scope;
 use super::args::{self, Command, Format};
-use super::explain_report::ExplainReport;
-use super::output::Exit;
-use super::{budgets, explain, explain_table, source, windows};
+use super::commands::{budgets, explain, windows};
+use super::read::source;
+use super::show::explain_report::ExplainReport;
+use super::show::explain_table;
+use super::terminal::output::Exit;
 use crate::api::PodPolicy;
 use crate::cluster::{Cluster, Files, Pod, only_plan};
 use crate::memory::Memory;

@@ -5,9 +5,10 @@ mod scene;
 use serde_json::{Value, json};
 
 use crate::api::names;
-use crate::cli::status;
-use crate::cli::view::frame::Subject;
-use crate::cli::view::layout::Layout;
+use crate::cli::show::frame::Subject;
+use crate::cli::show::plan_problems::is_blocked;
+use crate::cli::show::plan_status;
+use crate::cli::terminal::layout::Layout;
 use crate::simulate::ScenarioStep::{
     EditPlan, KubeletDies, PutBudget, SetFailing, SetLocked, SetNodePodsBroken, SignAgent,
 };
@@ -168,7 +169,7 @@ fn the_status_of_an_earlier_controller_is_shown() {
     };
     let plans = files.finish().1.plans.into_iter().map(|json| serde_json::from_str(&json).unwrap());
     let screens: Vec<String> =
-        plans.filter(status::is_blocked).map(|plan| status::text(&plan, None, &layout)).collect();
+        plans.filter(is_blocked).map(|plan| plan_status::text(&plan, None, &layout)).collect();
     insta::with_settings!({prepend_module_to_snapshot => false, omit_expression => true}, {
         insta::assert_snapshot!("earlier_controller", screens.join("\n===\n"));
     });

@@ -6,10 +6,13 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use crate::api::{ClusterFlags, DrainPlan, IntOrPercent, names};
-use crate::cli::view::frame::Subject;
-use crate::cli::view::layout::Layout;
-use crate::cli::view::problems::text_of;
-use crate::cli::{nodes, status, table};
+use crate::cli::commands::nodes;
+use crate::cli::show::frame::Subject;
+use crate::cli::show::plan_problems::is_blocked;
+use crate::cli::show::plan_status;
+use crate::cli::show::problems::text_of;
+use crate::cli::terminal::layout::Layout;
+use crate::cli::terminal::table;
 use crate::controller::{ChatFormat, ChatMessage};
 use crate::planner::{Audit, Settings, events_between, notices};
 use crate::simulate::{
@@ -178,7 +181,7 @@ impl Scene {
         let mut screens = String::new();
         for columns in [80, 120] {
             let layout = self.layout(columns);
-            let text = status::text(plan, None, &layout);
+            let text = plan_status::text(plan, None, &layout);
             assert!(layout.rows(&text.lines().map(str::to_owned).collect::<Vec<_>>()) <= 22, "{text}");
             let live = text_of(&subject.draw_live(&Layout { is_ascii: true, ..layout.clone() }));
             assert!(live.is_ascii(), "{live}");
@@ -202,7 +205,7 @@ impl Scene {
         insta::with_settings!({prepend_module_to_snapshot => false, omit_expression => true}, {
             insta::assert_snapshot!(name, screens);
         });
-        assert_eq!(status::is_blocked(plan), exit == 3, "{name}");
+        assert_eq!(is_blocked(plan), exit == 3, "{name}");
         self
     }
 }

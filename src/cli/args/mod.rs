@@ -1,0 +1,510 @@
+//! The command line: the commands, their flags, and their help.
+
+pub mod connection;
+pub mod drain;
+mod go_flags;
+mod help;
+pub mod label_selector;
+pub mod new_plan;
+pub mod timeout;
+
+use std::ffi::OsString;
+use std::path::PathBuf;
+
+use clap::error::{ContextKind, ContextValue, ErrorKind};
+use clap::{Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
+use jiff::{SignedDuration, Span, SpanRelativeTo};
+
+use crate::api::IntOrPercent;
+use connection::Connection;
+use drain::{Drain, node_limit};
+use go_flags::with_dashes;
+use label_selector::PodLabels;
+use new_plan::{Create, Reboot, Retry, SpecFlags};
+
+/// Drain Kubernetes nodes, and see which PodDisruptionBudget (PDB) blocks which pod.
+#[derive(Debug, Parser)]
+#[command(
+    name = "kubectl-drainplan",
+    bin_name = "kubectl drainplan",
+    version,
+    subcommand_precedence_over_arg = true,
+    args_override_self = true,
+    after_help = help::PROGRAM
+)]
+pub struct Cli {
+    #[command(flatten)]
+    pub global: Global,
+    #[command(subcommand)]
+    pub command: Command,
+}
+
+/// Options of all commands.
+#[derive(Debug, Clone, Args)]
+#[command(next_help_heading = "Global options")]
+pub struct Global {
+    /// Output format.
+    #[arg(short, long, global = true, value_enum, default_value_t = Format::Table)]
+    pub output: Format,
+    /// Read only this namespace.
+    ///
+    /// The default is the namespace of the kubeconfig context.
+    ///
+    /// With --from, `doctor`, `import`, `explain --all` and `explain node`, the default is all namespaces.
+    #[arg(short, long, global = true, value_name = "NAME")]
+    pub namespace: Option<String>,
+    /// Read all namespaces.
+    #[arg(short = 'A', long, global = true, conflicts_with = "namespace")]
+    pub all_namespaces: bool,
+    /// Read objects from YAML or JSON files or directories instead of a cluster. Use - for standard input.
+    #[arg(long, global = true, value_name = "FILE", num_args = 1.., conflicts_with_all = ["kubeconfig", "context", "impersonate", "server", "cluster"], action = clap::ArgAction::Append)]
+    pub from: Vec<PathBuf>,
+    #[command(flatten)]
+    pub connection: Connection,
+}
+
+/// An output format.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum Format {
+    Table,
+    /// A table with more columns. Only `nodes` has this format.
+    Wide,
+    Json,
+    Yaml,
+    /// A web page with a timeline. Only `forecast` has this format.
+    Html,
+}
+
+/// The namespaces that a command reads.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Scope {
+    All,
+    One(String),
+}
+
+impl Scope {
+    /// Whether a namespace is one of them.
+    pub fn contains(&self, namespace: &str) -> bool {
+        match self {
+            Self::All => true,
+            Self::One(name) => name == namespace,
+        }
+    }
+}
+
+#[derive(Debug, Subcommand)]
+pub enum Command {
+    /// Drain nodes like `kubectl drain`, and show what each pod waits for.
+    #[command(after_help = help::DRAIN)]
+    Drain(Drain),
+    /// Drain and reboot nodes now, for example after a CVE.
+    #[command(after_help = help::REBOOT)]
+    Reboot(Box<Reboot>),
+    /// Find the PodDisruptionBudgets that will block the next drain, and correct them with --fix.
+    #[command(after_help = help::DOCTOR)]
+    Doctor(Doctor),
+    /// List PodDisruptionBudgets with their numbers and their problems.
+    #[command(after_help = help::BUDGETS)]
+    Budgets,
+    /// Show why pods cannot be evicted now, whether waiting helps, and what to change.
+    #[command(after_help = help::EXPLAIN)]
+    Explain(Explain),
+    /// Show the progress of all drains or of one DrainPlan, and what the pods wait for.
+    #[command(after_help = help::STATUS)]
+    Status(Status),
+    /// Show which nodes are patched, and why the others are not.
+    #[command(after_help = help::NODES)]
+    Nodes(Nodes),
+    /// Predict when a DrainPlan will be done, and what would make the plan faster.
+    #[command(after_help = help::FORECAST)]
+    Forecast(Box<Forecast>),
+    /// Try out changes to PodDisruptionBudgets and DrainPlans in your browser.
+    #[command(after_help = help::LAB)]
+    Lab(Lab),
+    /// Create a DrainPlan from flags. The controller then performs the drain.
+    #[command(after_help = help::CREATE)]
+    Create(Box<Create>),
+    /// Create a new DrainPlan for the failed nodes of an earlier plan.
+    #[command(after_help = help::RETRY)]
+    Retry(Retry),
+    /// List the DrainPlans of the cluster.
+    #[command(after_help = help::LIST)]
+    List,
+    /// Pause a DrainPlan, so that the plan starts no node and evicts no pod.
+    #[command(after_help = help::STOP)]
+    Stop {
+        /// Name of the DrainPlan.
+        #[arg(value_name = "PLAN")]
+        plan: String,
+    },
+    /// Continue a DrainPlan that was paused with `stop`, or that waits for unhealthy nodes.
+    #[command(after_help = help::RESUME)]
+    Resume {
+        /// Name of the DrainPlan.
+        #[arg(value_name = "PLAN")]
+        plan: String,
+        /// Accept the nodes that hold the plan as they are. The command lists them, and asks first.
+        #[arg(long)]
+        accept: bool,
+        /// Do not ask.
+        #[arg(short, long, requires = "accept")]
+        yes: bool,
+    },
+    /// Show when the maintenance windows of a DrainPlan open and close.
+    #[command(after_help = help::WINDOWS)]
+    Windows(Windows),
+    /// Remove all labels, annotations, taints and conditions of drainplan from the nodes.
+    #[command(after_help = help::CLEAN_NODES)]
+    CleanNodes(CleanNodes),
+    /// Turn the settings of kured into values for the Helm chart.
+    #[command(subcommand, after_help = help::IMPORT)]
+    Import(Import),
+    /// Print the CustomResourceDefinition of DrainPlan.
+    #[command(after_help = help::CRD)]
+    Crd,
+    /// Print a script for shell completion.
+    #[command(after_help = help::COMPLETION)]
+    Completion {
+        /// Use kubectl to complete `kubectl drainplan`, or the name of your shell to complete `kubectl-drainplan`.
+        #[arg(value_enum)]
+        shell: CompletionFor,
+    },
+    /// Write the man pages into a directory, for packages.
+    #[command(hide = true)]
+    Man { directory: PathBuf },
+    /// The words that may follow, for kubectl.
+    #[command(name = "__complete", hide = true, disable_help_flag = true)]
+    Complete {
+        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+        words: Vec<String>,
+    },
+}
+
+/// The tools whose settings can be imported.
+#[derive(Debug, Subcommand)]
+pub enum Import {
+    /// Read the DaemonSet of kured, and print Helm values with its behaviour.
+    #[command(after_help = help::IMPORT)]
+    Kured {
+        /// Name of the DaemonSet, if there are several.
+        name: Option<String>,
+    },
+}
+
+/// What a completion script is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum CompletionFor {
+    Kubectl,
+    Bash,
+    Fish,
+    Zsh,
+}
+
+/// Arguments of `clean-nodes`.
+#[derive(Debug, Args)]
+pub struct CleanNodes {
+    /// Show what would be removed, and change nothing.
+    #[arg(long)]
+    pub dry_run: bool,
+    /// Do not ask for confirmation.
+    #[arg(short, long)]
+    pub yes: bool,
+}
+
+/// Arguments of `nodes`.
+#[derive(Debug, Args)]
+pub struct Nodes {
+    /// Show only these nodes.
+    #[arg(value_name = "NODE")]
+    pub names: Vec<String>,
+    /// Show only the nodes with these labels, such as pool=workers.
+    #[arg(short = 'l', long, value_name = "SELECTOR")]
+    pub selector: Option<PodLabels>,
+    /// Show only the nodes that have needed a maintenance for this long, such as 14d, and exit with 3 if there is one.
+    ///
+    /// Where the need or its age is unknown, the time since the last successful maintenance counts, or else the age of the Node.
+    #[arg(long, value_name = "DURATION", value_parser = age)]
+    pub overdue: Option<SignedDuration>,
+}
+
+fn age(text: &str) -> Result<SignedDuration, &'static str> {
+    let age = text.parse::<Span>().and_then(|span| span.to_duration(SpanRelativeTo::days_are_24_hours()));
+    age.ok().filter(|age| !age.is_negative()).ok_or("write a time such as 14d, 2w or 36h")
+}
+
+/// Arguments of `lab`.
+#[derive(Debug, Args)]
+pub struct Lab {
+    /// Serve the page on this port of 127.0.0.1. With 0, the command chooses a free port.
+    #[arg(long, value_name = "PORT", default_value_t = 0)]
+    pub port: u16,
+}
+
+/// Arguments of `doctor`.
+#[derive(Debug, Args)]
+pub struct Doctor {
+    /// Correct the PodDisruptionBudgets.
+    ///
+    /// The command shows the changes, asks for confirmation, and saves a backup file for --restore.
+    #[arg(long, conflicts_with = "from")]
+    pub fix: bool,
+    /// Make the changes of --fix without asking.
+    #[arg(long, requires = "fix")]
+    pub yes: bool,
+    /// Undo the changes of --fix. FILE is the backup file that --fix has written.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["fix", "from"])]
+    pub restore: Option<PathBuf>,
+    /// Also exit with 3 if a PodDisruptionBudget cannot be checked, for example because its pods are not in the files.
+    #[arg(long, conflicts_with = "restore")]
+    pub strict: bool,
+}
+
+/// Arguments of `forecast`.
+#[derive(Debug, Args)]
+pub struct Forecast {
+    /// Name of the DrainPlan.
+    #[arg(value_name = "PLAN", conflicts_with_all = ["file", "spec"])]
+    pub plan: Option<String>,
+    /// Read the DrainPlan from this file instead of the cluster. Use - for standard input.
+    #[arg(short = 'f', long = "file", value_name = "FILE", conflicts_with = "spec")]
+    pub file: Option<PathBuf>,
+    /// Simulate the cluster as if these manifests were applied. You can repeat this flag.
+    ///
+    /// For example, the file can contain more nodes, or a PodDisruptionBudget with a higher maxUnavailable.
+    #[arg(long, value_name = "FILE")]
+    pub with: Vec<PathBuf>,
+    /// Assume that each pod takes this long to stop, such as 20s [default: the pod's preStop pause plus 2s].
+    #[arg(long, value_name = "DURATION")]
+    pub termination: Option<Estimate>,
+    /// Assume that the maintenance of each node takes this long, such as 3m.
+    ///
+    /// By default, the forecast uses the time that the finished nodes of the plan took, or 5m if no node is done.
+    #[arg(long, value_name = "DURATION")]
+    pub maintenance: Option<Estimate>,
+    /// Assume that the controller runs with this value of its flag --max-cordoned-nodes, such as 3 or 20% [default: its real value].
+    #[arg(long, value_name = "NODES", value_parser = node_limit)]
+    pub max_cordoned_nodes: Option<IntOrPercent>,
+    /// List all workloads and Services on which the plan has an impact.
+    #[arg(long)]
+    pub all: bool,
+    #[command(flatten)]
+    pub spec: SpecFlags,
+}
+
+/// A duration such as `5s`.
+#[derive(Debug, Clone, Copy)]
+pub struct Estimate(pub std::time::Duration);
+
+impl std::str::FromStr for Estimate {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let written = text.parse::<crate::api::PlanDuration>().map_err(|problem| problem.to_string())?;
+        std::time::Duration::try_from(written.value()).map(Self).map_err(|problem| problem.to_string())
+    }
+}
+
+/// Arguments of `status`.
+#[derive(Debug, Args)]
+pub struct Status {
+    /// Name of the DrainPlan. Without a name, the command shows all drains, including those of other programs.
+    #[arg(value_name = "PLAN")]
+    pub plan: Option<String>,
+    /// Follow the plan until it has ended.
+    ///
+    /// In a terminal, the command shows a live view. Otherwise the command prints one line for each change.
+    #[arg(short, long, requires = "plan")]
+    pub watch: bool,
+    /// Show all details and the whole history of the plan, even if they do not fit on the screen.
+    #[arg(long, requires = "plan")]
+    pub all: bool,
+}
+
+/// Arguments of `windows`.
+#[derive(Debug, Args)]
+pub struct Windows {
+    /// Name of the DrainPlan in the cluster.
+    #[arg(value_name = "PLAN", required_unless_present = "file", conflicts_with = "file")]
+    pub plan: Option<String>,
+    /// Read the DrainPlan from this file instead. Use - for standard input.
+    #[arg(short = 'f', long = "file", value_name = "FILE")]
+    pub file: Option<PathBuf>,
+    /// List the windows from this time on, such as 2026-12-05T22:00:00Z [default: now].
+    #[arg(long, value_name = "TIME")]
+    pub at: Option<jiff::Timestamp>,
+    /// Number of upcoming windows to list.
+    #[arg(long, value_name = "N", default_value_t = 5)]
+    pub next: usize,
+}
+
+/// Arguments of `explain`.
+#[derive(Debug, Args)]
+pub struct Explain {
+    #[command(subcommand)]
+    pub which: Option<Which>,
+    /// Explain all pods of the cluster, or all pods of the namespace that -n selects.
+    ///
+    /// This flag is required if you name no node and no pod. The option -A does not replace this flag.
+    #[arg(long)]
+    pub all: bool,
+    /// Also send the evictions as dry runs, to test admission webhooks and your RBAC rights. No pod is evicted.
+    #[arg(long, global = true, conflicts_with = "from")]
+    pub verify: bool,
+}
+
+#[derive(Debug, Subcommand)]
+pub enum Which {
+    /// Explain the pods of one node. Add -n to see only the pods of one namespace.
+    #[command(after_help = help::EXPLAIN_NODE)]
+    Node {
+        /// Name of the node.
+        name: String,
+    },
+    /// Explain one pod.
+    #[command(after_help = help::EXPLAIN_POD)]
+    Pod {
+        /// The pod, as NAMESPACE/NAME. If you write only NAME, the namespace comes from -n or from the kubeconfig context.
+        name: String,
+    },
+}
+
+/// Parses the command line, and checks what clap cannot.
+pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Error> {
+    let words: Vec<OsString> = words.into_iter().map(with_dashes).collect();
+    let mut cli = Cli::try_parse_from(&words)
+        .map_err(|error| arranged_help(&words, &error).unwrap_or_else(|| suggest(error)))?;
+    cli.global.namespace.take_if(|namespace| namespace.is_empty());
+    if let Command::Explain(what) = &cli.command
+        && what.all == what.which.is_some()
+    {
+        let problem = "write explain node NAME, explain pod NAMESPACE/NAME, or explain --all";
+        return Err(Cli::command().error(ErrorKind::MissingRequiredArgument, problem));
+    }
+    if let Command::Explain(Explain { which: Some(Which::Pod { name }), .. }) = &cli.command {
+        check_pod(name, &cli.global)?;
+    }
+    if cli.global.output == Format::Html && !matches!(cli.command, Command::Forecast(_)) {
+        let problem = "only forecast prints a page: use -o json or -o yaml";
+        return Err(Cli::command().error(ErrorKind::InvalidValue, problem));
+    }
+    if cli.global.output == Format::Wide && !matches!(cli.command, Command::Nodes(_)) {
+        return Err(Cli::command()
+            .error(ErrorKind::InvalidValue, "only nodes has more columns: use -o json or -o yaml"));
+    }
+    if let Command::Drain(drain) = &cli.command {
+        drain
+            .check()
+            .map_err(|problem| clap::Error::raw(ErrorKind::ArgumentConflict, format!("{problem}\n")))?;
+    }
+    let wrong_spec = match &cli.command {
+        Command::Create(create) => create.spec.to_spec(None).err(),
+        Command::Reboot(reboot) if reboot.plan.is_none() => reboot.to_spec().err(),
+        _ => None,
+    };
+    if let Some(problem) = wrong_spec {
+        let problem = format!("{}\n", crate::api::visible_line(&problem.to_string()));
+        return Err(clap::Error::raw(ErrorKind::ValueValidation, problem));
+    }
+    let problem = match &cli.command {
+        Command::Drain(_) => "drain needs a cluster: remove --from",
+        Command::Status(Status { plan: Some(_), .. }) => {
+            "status reads the plan from a cluster: remove --from"
+        }
+        Command::Windows(_) => "windows reads only the file of the plan: use -f FILE instead of --from",
+        Command::CleanNodes(_) => "clean-nodes needs a cluster: remove --from",
+        Command::Crd => "crd reads no objects: remove --from",
+        Command::List
+        | Command::Create(_)
+        | Command::Reboot(_)
+        | Command::Retry(_)
+        | Command::Stop { .. }
+        | Command::Resume { .. } => "plans are in a cluster: remove --from",
+        Command::Completion { .. } | Command::Man { .. } => "the command reads no objects: remove --from",
+        Command::Budgets
+        | Command::Nodes(_)
+        | Command::Status(_)
+        | Command::Explain(_)
+        | Command::Doctor(_)
+        | Command::Forecast(_)
+        | Command::Lab(_)
+        | Command::Import(_)
+        | Command::Complete { .. } => return Ok(cli),
+    };
+    if !cli.global.from.is_empty() {
+        return Err(Cli::command().error(ErrorKind::ArgumentConflict, problem));
+    }
+    Ok(cli)
+}
+
+/// Suggests the command for a word that people try.
+fn suggest(error: clap::Error) -> clap::Error {
+    let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidSubcommand) else { return error };
+    let command = match word.as_str() {
+        "get" | "ls" | "plans" | "drainplans" => "list",
+        "describe" | "show" | "watch" | "progress" | "history" => "status PLAN",
+        "pause" | "suspend" | "cancel" | "abort" | "halt" => "stop PLAN",
+        "start" | "continue" | "unpause" | "unsuspend" => "resume PLAN",
+        "check" | "lint" | "diagnose" | "validate" => "doctor",
+        "fix" | "repair" => "doctor --fix",
+        "why" | "blockers" => "explain node NODE",
+        "pdb" | "pdbs" | "poddisruptionbudgets" => "budgets",
+        "new" | "apply" | "add" => "create PLAN",
+        "migrate" | "kured" => "import kured",
+        "rerun" | "again" => "retry PLAN",
+        "restart" | "patch" => "reboot NODE",
+        "node" | "audit" | "report" | "patched" => "nodes",
+        "evict" | "empty" => "drain NODE",
+        "schedule" | "calendar" => "windows PLAN",
+        "eta" | "estimate" | "predict" | "simulate" | "plan" | "when" => "forecast PLAN",
+        "cordon" | "uncordon" => "",
+        _ => return error,
+    };
+    let problem = if command.is_empty() {
+        format!("there is no command {word}: write kubectl {word} NODE")
+    } else {
+        format!("there is no command {word}: write kubectl drainplan {command}")
+    };
+    Cli::command().error(ErrorKind::InvalidSubcommand, problem)
+}
+
+/// Checks that the namespace of the pod is known.
+fn check_pod(name: &str, global: &Global) -> Result<(), clap::Error> {
+    let parts: Vec<&str> = name.split('/').collect();
+    let (kind, problem) = match (parts.as_slice(), global.namespace.as_deref()) {
+        ([namespace, pod], selected) if !namespace.is_empty() && !pod.is_empty() => match selected {
+            Some(selected) if selected != *namespace => (
+                ErrorKind::ArgumentConflict,
+                format!(
+                    "pod {name} is not in namespace {selected}: remove -n, or write only the name of the pod"
+                ),
+            ),
+            _ => return Ok(()),
+        },
+        ([pod], selected) if !pod.is_empty() => {
+            // Files have no default namespace, and -A selects none.
+            if selected.is_some() || (global.from.is_empty() && !global.all_namespaces) {
+                return Ok(());
+            }
+            let problem =
+                format!("the namespace of pod {pod} is missing: write NAMESPACE/{pod}, or add -n NAMESPACE");
+            (ErrorKind::MissingRequiredArgument, problem)
+        }
+        _ => (
+            ErrorKind::ValueValidation,
+            format!("{name} is not the name of a pod: write NAMESPACE/NAME, or NAME and -n NAMESPACE"),
+        ),
+    };
+    Err(Cli::command().error(kind, problem))
+}
+
+/// Returns the help with its examples first. That of `drain` lacks the global options, which kubectl leaves out too.
+fn arranged_help(words: &[OsString], error: &clap::Error) -> Option<clap::Error> {
+    if !matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand) {
+        return None;
+    }
+    let mut program = help::arranged(Cli::command());
+    if words.get(1).is_some_and(|word| word == "drain") {
+        program = program.mut_args(|global| global.hide(true));
+    }
+    program.try_get_matches_from(words).err()
+}

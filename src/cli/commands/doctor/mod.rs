@@ -1,0 +1,87 @@
+//! `kubectl drainplan doctor`: which budgets will block the next drain, and how to correct them.
+
+mod backup;
+mod computed;
+mod environments;
+mod examination;
+mod fix;
+mod inputs;
+pub mod manifests;
+pub mod offline;
+pub mod pauses;
+mod present;
+pub mod repairs;
+mod report;
+mod variables;
+mod versions;
+
+use anyhow::ensure;
+
+use crate::cli::args::{Doctor, Global, Scope};
+use crate::cli::read::live::Live;
+use crate::cli::terminal::output::{Outcome, say_on_stderr};
+use crate::cluster::{Cluster, ObjectKind};
+use examination::Examination;
+use fix::Fix;
+
+pub async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
+    if !global.from.is_empty() {
+        return offline::run(global, arguments);
+    }
+    let live = Live::connect(global).await?;
+    if arguments.fix || arguments.restore.is_some() {
+        say_on_stderr(&live.context_line());
+    }
+    match &arguments.restore {
+        Some(file) => backup::restore(&live, file).await,
+        None => examine_and_fix(global, arguments, &live).await,
+    }
+}
+
+/// Reports the problems of a live cluster. With `--fix` it corrects the budgets, and reports which problems are left.
+async fn examine_and_fix(global: &Global, arguments: &Doctor, live: &Live) -> anyhow::Result<Outcome> {
+    let scope = match &global.namespace {
+        Some(namespace) => Scope::One(namespace.clone()),
+        None => Scope::All,
+    };
+    let cluster = live.read(&scope).await?;
+    let before = Examination::of(live, &scope, &cluster).await?;
+    if let Scope::One(namespace) = &scope
+        && before.budgets.is_empty()
+    {
+        check_namespace(&cluster, namespace, arguments)?;
+    }
+    let remarks = pauses::of_live(live, &scope, &cluster).await?;
+
+    let fix = Fix::of(&before);
+    if !arguments.fix || fix.is_empty() {
+        return before.report(global, &cluster, remarks).outcome(global.output, arguments.strict);
+    }
+    // The cluster is read again below, and two copies of a large one need much memory.
+    drop(cluster);
+
+    fix.show();
+    if !arguments.yes && !fix.confirm()? {
+        return Ok(Outcome::success("nothing was changed\n".to_owned()));
+    }
+    fix.apply(global, live).await?;
+
+    let cluster = computed::read_cluster(live, &scope, &fix).await?;
+    let after = Examination::of(live, &scope, &cluster).await?;
+    let fixed = before.fixed_in(&after);
+    after.report(global, &cluster, remarks).with_fixed(&fixed).outcome(global.output, arguments.strict)
+}
+
+/// Fails for a mistyped namespace, which has no budgets and would therefore look healthy.
+fn check_namespace(cluster: &Cluster, name: &str, arguments: &Doctor) -> anyhow::Result<()> {
+    if cluster.pods().next().is_some() || cluster.namespace(name).is_some() {
+        return Ok(());
+    }
+    ensure!(
+        !cluster.is_listed(ObjectKind::Namespace),
+        "there is no namespace {name}; kubectl get namespaces lists them"
+    );
+    // Without the list of namespaces, an empty one looks like a missing one.
+    ensure!(!arguments.strict, "namespace {name} has no pod and no PDB, and may not exist");
+    Ok(())
+}

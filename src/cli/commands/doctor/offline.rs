@@ -1,0 +1,415 @@
+//! `doctor --from`: checks manifests and dumps. A budget whose pods are not in the files is never passed unseen.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use anyhow::ensure;
+use jiff::Timestamp;
+use serde_json::json;
+
+use super::environments::{self, Environment};
+use super::inputs::Inputs;
+use super::manifests::{self, Budgets, WorkloadName};
+use super::pauses;
+use super::present::{Present, Statement};
+use super::repairs::{self, Diagnosis};
+use super::report::DoctorReport;
+use crate::api::{Finding, Reason, shell_word};
+use crate::budget;
+use crate::cli::args::{Doctor, Global};
+use crate::cli::read::object_fields;
+use crate::cli::read::source;
+use crate::cli::terminal::output::{Outcome, warn};
+use crate::cli::terminal::screen::Spinner;
+use crate::cli::terminal::table;
+use crate::cluster::{Amount, BudgetKey, Cluster, Manifest, Notes, OwnerRef, Pdb};
+use crate::explain::BudgetProblem;
+
+/// Why a budget is not checked if a number of pods is a variable without a default.
+const VARIABLE_UNKNOWN: &str = "VariableUnknown";
+
+/// Finds the budgets in files that would block a drain. What cannot be read makes the command fail.
+pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
+    let mut notes = Notes::default();
+    let namespace = global.namespace.as_deref();
+    let inputs = Inputs::read(&global.from, namespace.unwrap_or("default"), &mut notes)?;
+    let spinner = Spinner::start("checking the PDBs");
+    let report = check(&inputs, namespace, Timestamp::now(), &mut notes);
+    drop(spinner);
+    for problem in source::skipped(&notes) {
+        warn(&problem);
+    }
+    let mut report = report?;
+    report.notes.extend(inputs.assumptions());
+    let Inputs { manifests, not_read, .. } = inputs;
+    // Without objects there is no report that could name them.
+    for source in not_read.iter().filter(|_| manifests.is_empty()) {
+        warn(&format!("not read: {source}"));
+    }
+    report.not_read = not_read;
+    if let Some(command) = notes.unrendered.first() {
+        let note = format!(
+            "Not checked: the Helm charts, remote bases or plugins of {}. Render each one, as in: {command} | kubectl drainplan doctor --from -",
+            super::report::count(notes.unrendered.len(), "folder")
+        );
+        ensure!(!manifests.is_empty(), "{note}");
+        report.notes.push(note);
+        report.unrendered = notes.unrendered;
+        report.is_incomplete = true;
+    }
+    ensure!(!manifests.is_empty(), "there is no Kubernetes object to check in these files");
+    report.unreadable = notes.skipped.len() + notes.more_skipped;
+    if let Some(namespace) = namespace.filter(|_| report.budgets == 0) {
+        anyhow::bail!("no PodDisruptionBudget of these files is in namespace {namespace}");
+    }
+    report.outcome(global.output, arguments.strict)
+}
+
+/// Checks each environment by itself.
+fn check(
+    inputs: &Inputs,
+    namespace: Option<&str>,
+    now: Timestamp,
+    notes: &mut Notes,
+) -> anyhow::Result<DoctorReport> {
+    let manifests = &inputs.manifests;
+    let environments = environments::split(manifests, notes)?;
+    let names: Vec<String> = environments.iter().map(|of| of.name.clone()).collect();
+    let mut report = DoctorReport::default();
+    if names.len() > 1 {
+        let names = table::names(&names).replace(',', ", ");
+        report.notes.push(format!(
+            "Several files define the same objects, so these environments are checked one by one: {names}."
+        ));
+    }
+    // Whether each budget is checked in at least one environment, by its file.
+    let mut checked: BTreeMap<(String, BudgetKey), bool> = BTreeMap::new();
+    let mut by_status = BTreeSet::new();
+    for Environment { name, manifests } in environments {
+        let is_selected = |of: &str| namespace.is_none_or(|namespace| namespace == of);
+        let mut files = manifests::budget_files(&manifests);
+        files.retain(|key, _| is_selected(&key.namespace));
+        let mut budgets = manifests::budgets(&manifests);
+        budgets.retain(|key, _| files.contains_key(key));
+        let mut services = pauses::services(&manifests);
+        services.retain(|service| service.metadata.namespace.as_deref().is_some_and(is_selected));
+        let cluster = manifests::cluster(&manifests, notes);
+        let (mut found, mut present) = examine(&cluster, &budgets, now);
+        let amounts = unknown_amounts(inputs, &manifests);
+        for budget in budgets.keys().filter(|_| !amounts.is_empty()).filter_map(|key| cluster.budget(key)) {
+            if let Some(variable) = variable_of(&cluster, budget, &amounts) {
+                withdraw(budget, variable, &mut found, &mut present);
+            }
+        }
+        name_autoscalers(&mut found, &cluster, &manifests);
+        for diagnosis in found.iter_mut().filter(|_| !name.is_empty()) {
+            diagnosis.notes.push(format!("found in the environment {name}"));
+        }
+        let unchecked: BTreeSet<_> =
+            present.not_checked.iter().map(|of| (&*of.namespace, &*of.name)).collect();
+        for (key, file) in &files {
+            let is_checked = !unchecked.contains(&(&*key.namespace, &*key.name));
+            *checked.entry(((*file).to_owned(), key.clone())).or_default() |= is_checked;
+            let has_no_pods = |budget: &&Arc<Pdb>| budget::selected(&cluster, budget).next().is_none();
+            by_status.extend(
+                cluster.budget(key).filter(has_no_pods).filter(|of| has_status(of)).map(|_| key.clone()),
+            );
+        }
+        report.add(&found, present, pauses::remarks(&cluster, &services), &files);
+    }
+    if report.has_findings() && manifests.iter().any(|manifest| manifests::scaled(&manifest.object).is_some())
+    {
+        report.notes.push(
+            "A workload with an autoscaler counts with the fewest replicas that the autoscaler allows."
+                .to_owned(),
+        );
+    }
+    report.budgets = checked.len();
+    note_deployers(&mut report, manifests);
+    // The workload of a shared budget need not be in each environment.
+    report.not_checked.retain(|of| {
+        let key = BudgetKey { namespace: of.namespace.as_str().into(), name: of.name.as_str().into() };
+        of.reason == VARIABLE_UNKNOWN
+            || checked.get(&(of.file.clone().unwrap_or_default(), key)) != Some(&true)
+    });
+    if !by_status.is_empty() {
+        let budgets = super::report::count(by_status.len(), "PDB");
+        report.notes.push(format!(
+            "The files have only the status of {budgets}. It does not show whether different selectors match the same pods."
+        ));
+    }
+    Ok(report)
+}
+
+/// Returns the budgets and workloads whose number of pods is a variable without a default.
+fn unknown_amounts<'i>(inputs: &'i Inputs, objects: &[&Manifest]) -> BTreeMap<WorkloadName, &'i str> {
+    let mut amounts: BTreeMap<_, _> = objects
+        .iter()
+        .filter_map(|of| Some((manifests::name(&of.object), inputs.unknown_amount(of)?)))
+        .collect();
+    // An autoscaler decides for its workload, and then a Rollout for its Deployment.
+    let scaled = objects.iter().filter_map(|of| Some((of, manifests::scaled(&of.object)?.0)));
+    let rolled =
+        objects.iter().filter_map(|of| Some((of, manifests::referred(&of.object, "/spec/workloadRef")?)));
+    for (of, target) in scaled.chain(rolled) {
+        match amounts.get(&manifests::name(&of.object)).copied() {
+            Some(variable) => amounts.insert(target, variable),
+            None => amounts.remove(&target),
+        };
+    }
+    amounts
+}
+
+/// Returns the first of these variables that a budget or one of its workloads has.
+fn variable_of<'v>(
+    cluster: &Cluster,
+    budget: &Pdb,
+    amounts: &BTreeMap<WorkloadName, &'v str>,
+) -> Option<&'v str> {
+    let of = |kind: &str, name: &str| {
+        amounts.get(&(budget.namespace.to_string(), kind.to_owned(), name.to_owned())).copied()
+    };
+    let mut workloads = budget::selected(cluster, budget).filter_map(|pod| cluster.workload_of(pod));
+    of("PodDisruptionBudget", &budget.name)
+        .or_else(|| workloads.find_map(|owner| of(&owner.kind, &owner.name)))
+}
+
+/// Lists a budget as not checked, unless it blocks with each value of the variable.
+fn withdraw(budget: &Pdb, variable: &str, found: &mut Vec<Diagnosis>, present: &mut Present) {
+    let key = budget.key();
+    if !budget::requires_all(budget) {
+        found.retain(|of| of.budget != key || of.problem.finding != Finding::NeverAllows);
+    }
+    let is_listed = |of: &Statement| *of.namespace == *key.namespace && *of.name == *key.name;
+    if !found.iter().any(|of| of.budget == key) && !present.not_checked.iter().any(is_listed) {
+        let message = format!("The answer depends on {variable}, which has no default.");
+        let remedy = "write a default, as in ${name:=2}, or run doctor on the cluster";
+        present.not_checked.push(Statement::new(budget, VARIABLE_UNKNOWN, message, remedy));
+    }
+}
+
+/// Says that the objects by which Flux and Argo CD deploy other objects are not followed.
+fn note_deployers(report: &mut DoctorReport, objects: &[Manifest]) {
+    let is_deployer = |of: &&Manifest| {
+        let group = object_fields::text(&of.object, "/apiVersion").split('/').next().unwrap_or_default();
+        matches!(
+            (group, object_fields::kind(&of.object)),
+            ("kustomize.toolkit.fluxcd.io" | "helm.toolkit.fluxcd.io", _)
+                | ("argoproj.io", "Application" | "ApplicationSet")
+        )
+    };
+    let deployers: Vec<&Manifest> = objects.iter().filter(is_deployer).collect();
+    let Some(first) = deployers.first() else { return };
+    let (_, kind, name) = manifests::name(&first.object);
+    report.notes.push(format!(
+        "Not checked: the paths, patches and charts of {} of Flux or Argo CD, such as {kind} {name}. Name such a path with --from, or run doctor on the cluster.",
+        super::report::count(deployers.len(), "object")
+    ));
+    report.is_incomplete =
+        report.budgets == 0 || deployers.iter().any(|of| of.object.pointer("/spec/patches/0").is_some());
+}
+
+/// Completes the advice to run more replicas, where an autoscaler would take them away again.
+fn name_autoscalers(found: &mut [Diagnosis], cluster: &Cluster, objects: &[&Manifest]) {
+    let autoscalers: BTreeMap<_, _> = objects
+        .iter()
+        .filter_map(|of| Some((manifests::scaled(&of.object)?.0, manifests::name(&of.object))))
+        .collect();
+    for diagnosis in found {
+        if let Some(budget) = cluster.budget(&diagnosis.budget)
+            && diagnosis.problem.finding == Finding::NeverAllows
+            && let Some(Amount::Int(required)) = budget.min_available
+            && let Some(workload) = budget::selected(cluster, budget).find_map(|pod| cluster.workload_of(pod))
+            && let Some((_, kind, name)) = autoscalers.get(&(
+                budget.namespace.to_string(),
+                workload.kind.to_string(),
+                workload.name.to_string(),
+            ))
+        {
+            let field = if kind == "ScaledObject" { "minReplicaCount" } else { "minReplicas" };
+            let least = required.saturating_add(1);
+            diagnosis
+                .problem
+                .remedy
+                .extend([format!("; for more replicas, raise {field} of {kind} {name} to at least {least}")]);
+        }
+    }
+}
+
+/// Whether the disruption controller has computed the present spec. `kubectl create --dry-run` writes a status of zeros.
+fn has_status(budget: &Pdb) -> bool {
+    budget.status.observed_generation > 0 && !budget.behind()
+}
+
+fn examine(cluster: &Cluster, budgets: &Budgets, now: Timestamp) -> (Vec<Diagnosis>, Present) {
+    let mut found = repairs::diagnose(cluster, budgets, now);
+    // No controller has seen the pods that are made from templates.
+    found.retain(|diagnosis| diagnosis.problem.finding != Finding::Stale);
+    let mistaken: foldhash::HashSet<BudgetKey> = found.iter().map(|of| of.budget.clone()).collect();
+    let is_running = |budget: &&Arc<Pdb>| {
+        has_status(budget) && budget::selected(cluster, budget).any(|pod| pod.node.is_some())
+    };
+    let (running, others): (Vec<_>, Vec<_>) =
+        budgets.keys().filter_map(|key| cluster.budget(key)).partition(is_running);
+    let mut present = Present::of(cluster, running.into_iter(), &found, now);
+    for budget in others.into_iter().filter(|budget| !mistaken.contains(&budget.key())) {
+        match without_pods(cluster, budget, now) {
+            Assessment::Passes => {}
+            Assessment::Blocks(diagnosis) => found.push(diagnosis),
+            Assessment::BlocksNow(statement) => present.blocked_now.push(statement),
+            Assessment::Unknown(statement) => present.not_checked.push(statement),
+        }
+    }
+    found.sort_by(|one, two| (one.problem.finding, &one.budget).cmp(&(two.problem.finding, &two.budget)));
+    (found, present)
+}
+
+/// What the files show of a budget whose running pods they do not have.
+enum Assessment {
+    Passes,
+    Blocks(Diagnosis),
+    BlocksNow(Statement),
+    Unknown(Statement),
+}
+
+/// What corrects a budget.
+#[derive(Clone, Copy)]
+enum Correction<'a> {
+    OneAtATime,
+    ByHand(&'a str),
+}
+
+fn blocks(budget: &Pdb, finding: Finding, why: &str, correction: Correction<'_>) -> Assessment {
+    let message = format!("PDB {}/{} {why}.", budget.namespace, budget.name);
+    let (remedy, patch) = match correction {
+        Correction::OneAtATime => (
+            "write maxUnavailable: 1, and no minAvailable",
+            Some(json!({"spec": {"maxUnavailable": 1, "minAvailable": null}})),
+        ),
+        Correction::ByHand(remedy) => (remedy, None),
+    };
+    let problem = BudgetProblem { finding, message, remedy: remedy.to_owned() };
+    Assessment::Blocks(Diagnosis {
+        budget: budget.key(),
+        problem,
+        is_correctable: patch.is_some(),
+        patch,
+        notes: Vec::new(),
+    })
+}
+
+fn unknown(budget: &Pdb, reason: &'static str, why: &str) -> Assessment {
+    let remedy = "add the workloads of its pods to the files, or run doctor on the cluster";
+    Assessment::Unknown(Statement::new(budget, reason, format!("{why}."), remedy))
+}
+
+fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Assessment {
+    let mut pods = budget::selected(cluster, budget).peekable();
+    let has_templates = pods.peek().is_some();
+    // A drain leaves the pods of DaemonSets where they are.
+    if budget.selector.is_none() || (has_templates && pods.all(|pod| pod.stays())) {
+        return Assessment::Passes;
+    }
+    let by_pods =
+        budget::selected(cluster, budget).next().and_then(|pod| budget::operator(cluster, budget, pod));
+    if let Some(operator) = budget.operator.as_deref().or(by_pods) {
+        let why = format!(
+            "The operator of {} {} manages it, and may move its pods itself",
+            operator.kind, operator.name
+        );
+        return Assessment::Unknown(Statement::new(
+            budget,
+            Reason::AwaitingOperator.as_str(),
+            why + ".",
+            "check that this operator runs",
+        ));
+    }
+    let selects_nothing = has_status(budget)
+        && budget.status.sync_failed.is_none()
+        && budget.status.expected_pods == 0
+        && budget.status.current_healthy == 0;
+    let is_twin = |other: &&Arc<Pdb>| other.name != budget.name && other.selector == budget.selector;
+    if let Some(twin) = cluster.budgets_in(&budget.namespace).find(is_twin).filter(|_| !selects_nothing) {
+        let why = format!(
+            "has the same selector as PDB {}, so the API server evicts none of their pods",
+            twin.name
+        );
+        return blocks(budget, Finding::Overlaps, &why, Correction::ByHand("delete one of the two PDBs"));
+    }
+    if has_status(budget) {
+        return if selects_nothing { Assessment::Passes } else { by_status(budget) };
+    }
+    if has_templates {
+        let unread = budget::recompute(cluster, budget, now).unread_scales;
+        let why = |(_, owner): &(_, OwnerRef)| format!("{} {} is not in the files", owner.kind, owner.name);
+        return unread
+            .first()
+            .map_or(Assessment::Passes, |owner| unknown(budget, "ScaleUnknown", &why(owner)));
+    }
+    if budget.min_available.is_none() && budget.max_unavailable.is_none() {
+        return blocks(
+            budget,
+            Finding::NeverAllows,
+            "has neither minAvailable nor maxUnavailable, so it allows no eviction",
+            Correction::OneAtATime,
+        );
+    }
+    if budget::requires_all(budget) {
+        return blocks(
+            budget,
+            Finding::NeverAllows,
+            "requires all its pods, so it blocks whatever it selects",
+            Correction::OneAtATime,
+        );
+    }
+    unknown(budget, "NoPods", "No workload in the files has a pod that it selects")
+}
+
+fn by_status(budget: &Pdb) -> Assessment {
+    let status = &budget.status;
+    let expected = status.expected_pods;
+    let healthy = status.current_healthy;
+    // Somebody may have edited the spec in the file.
+    let desired = budget::desired_of(budget, expected).unwrap_or(status.desired_healthy);
+    let details = format!(
+        "kubectl drainplan doctor -n {} on the cluster says what to change",
+        shell_word(&budget.namespace)
+    );
+    match &status.sync_failed {
+        Some(why) if why.contains("daemonsets.apps") => unknown(
+            budget,
+            "NoPods",
+            "It selects pods of a DaemonSet, which stay. The status does not show whether it has others",
+        ),
+        Some(why) => blocks(
+            budget,
+            Finding::SyncFailed,
+            &format!("allows no eviction, because it cannot be computed: “{why}”"),
+            Correction::ByHand(&details),
+        ),
+        None if expected > 0 && healthy > desired => Assessment::Passes,
+        None if expected == 0 => blocks(
+            budget,
+            Finding::CountsNone,
+            "expects none of its pods, so it allows no eviction",
+            Correction::ByHand(&details),
+        ),
+        None if desired >= expected => {
+            let why = format!(
+                "can never allow an eviction: it requires {desired} of the {expected} pods in its status"
+            );
+            blocks(budget, Finding::NeverAllows, &why, Correction::OneAtATime)
+        }
+        None => {
+            let message = format!(
+                "By its status, PDB {}/{} allows no eviction now: {healthy} of {expected} pods are healthy, and it requires {desired}.",
+                budget.namespace, budget.name
+            );
+            let remedy = format!(
+                "repair its pods that are not Ready; kubectl drainplan doctor -n {} on the cluster names them",
+                shell_word(&budget.namespace)
+            );
+            Assessment::BlocksNow(Statement::new(budget, Reason::BudgetUnhealthy.as_str(), message, remedy))
+        }
+    }
+}

@@ -1,0 +1,256 @@
+//! Which change of a budget corrects a problem. Each change is tried on a copy of the cluster before it is proposed.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use crate::api::Finding;
+use crate::budget;
+use crate::cli::read::gitops::git_manager;
+use crate::cluster::{BudgetKey, Cluster, ObjectEvent, ObjectKind, Pdb, Pod, Text, WireObject};
+use crate::explain::{BudgetProblem, Clock, Explainer, Thresholds};
+use crate::memory::Memory;
+
+/// The fields of a spec that a repair may change.
+const FIELDS: [&str; 4] = ["maxUnavailable", "minAvailable", "selector", "unhealthyPodEvictionPolicy"];
+/// Labels that differ from pod to pod, or from one version of a workload to the next.
+const GENERATED_LABELS: [&str; 4] = [
+    "pod-template-hash",
+    "controller-revision-hash",
+    "statefulset.kubernetes.io/pod-name",
+    "apps.kubernetes.io/pod-index",
+];
+
+/// A problem that blocks drains.
+pub struct Diagnosis {
+    pub budget: BudgetKey,
+    pub problem: BudgetProblem,
+    /// The merge patch that corrects the budget, if one does.
+    pub patch: Option<Value>,
+    /// Whether the problem is gone once all patches are applied. The patch of another budget may be enough.
+    pub is_correctable: bool,
+    /// What to know before the budget is changed.
+    pub notes: Vec<String>,
+}
+
+/// Returns the problems that block drains, the worst first. `raw` has the budgets as the API server or a file has them.
+pub fn diagnose(cluster: &Cluster, raw: &BTreeMap<BudgetKey, Value>, now: Timestamp) -> Vec<Diagnosis> {
+    let mut patient = Patient { cluster: cluster.clone(), specs: BTreeMap::new(), now };
+    let mut found = Vec::new();
+    for (key, object) in raw {
+        patient.specs.insert(key.clone(), object.clone());
+        found.extend(patient.problems(key).into_iter().map(|problem| (key.clone(), problem)));
+    }
+    for key in raw.keys() {
+        patient.heal(key);
+    }
+    let patch = |key: &BudgetKey| {
+        let before = raw.get(key)?.get("spec")?;
+        let after = patient.specs.get(key)?.get("spec")?;
+        let changed = FIELDS.iter().filter(|field| before.get(field) != after.get(field));
+        let changes: serde_json::Map<String, Value> = changed
+            .map(|field| ((*field).to_owned(), after.get(field).cloned().unwrap_or_default()))
+            .collect();
+        (!changes.is_empty()).then(|| json!({"spec": changes}))
+    };
+    let mut with_notes = BTreeSet::new();
+    let diagnosis = |(budget, problem): (BudgetKey, BudgetProblem)| {
+        let is_correctable = patient.problems(&budget).iter().all(|left| left.finding != problem.finding);
+        let patch = patch(&budget).filter(|_| is_correctable);
+        // One budget may have several problems, and has one patch.
+        let notes = match &patch {
+            Some(patch) if with_notes.insert(budget.clone()) => {
+                let is_left_over = patch.pointer("/spec/selector").is_some() && !patient.has_pods(&budget);
+                notes(cluster, &budget, is_left_over, raw.get(&budget))
+            }
+            _ => Vec::new(),
+        };
+        Diagnosis { budget, problem, patch, is_correctable, notes }
+    };
+    found.sort_by(|(a, of_a), (b, of_b)| (of_a.finding, a).cmp(&(of_b.finding, b)));
+    found.into_iter().map(diagnosis).collect()
+}
+
+/// Returns what to know before a budget is changed. A left-over budget then selects no pod.
+fn notes(cluster: &Cluster, key: &BudgetKey, is_left_over: bool, raw: Option<&Value>) -> Vec<String> {
+    let effect = if is_left_over {
+        Some("it then selects no pod: you can also delete it")
+    } else {
+        effect(cluster, key)
+    };
+    let manager = raw.and_then(manager);
+    let manager = manager
+        .map(|manager| format!("{manager} manages it: make the same change there, or it is taken back"));
+    effect.map(str::to_owned).into_iter().chain(manager).collect()
+}
+
+/// Returns what a drain does to the service once the budget lets its pods go.
+fn effect(cluster: &Cluster, key: &BudgetKey) -> Option<&'static str> {
+    let pods: Vec<_> =
+        budget::selected(cluster, cluster.budget(key)?).filter(|pod| !pod.finished()).collect();
+    if pods.iter().any(|pod| pod.owner.is_none()) {
+        Some(
+            "nothing creates its pods again when they are evicted: run them by a Deployment or another controller first",
+        )
+    } else {
+        (pods.len() == 1)
+            .then_some("its only pod is down while it is replaced: run two replicas to avoid that")
+    }
+}
+
+/// Returns the tool that wrote a budget, and would write it again.
+fn manager(budget: &Value) -> Option<String> {
+    let release = || budget.pointer("/metadata/annotations/meta.helm.sh~1release-name")?.as_str();
+    git_manager(budget).or_else(|| Some(format!("Helm release {}", release()?)))
+}
+
+/// A copy of the cluster on which repairs are tried.
+struct Patient {
+    cluster: Cluster,
+    specs: BTreeMap<BudgetKey, Value>,
+    now: Timestamp,
+}
+
+impl Patient {
+    /// Calls a function with the explanations of this copy.
+    fn explain<T>(&self, read: impl FnOnce(&Explainer<'_>) -> T) -> T {
+        let memory = Memory::default();
+        let thresholds = Thresholds::default();
+        let clock = Clock::new(self.now);
+        read(&Explainer::new(&self.cluster, &memory, &clock, &thresholds))
+    }
+
+    /// Whether a budget selects a pod.
+    fn has_pods(&self, key: &BudgetKey) -> bool {
+        let budget = self.cluster.budget(key);
+        budget.is_some_and(|budget| budget::selected(&self.cluster, budget).next().is_some())
+    }
+
+    /// Returns the problems of a budget that block drains.
+    fn problems(&self, key: &BudgetKey) -> Vec<BudgetProblem> {
+        let Some(budget) = self.cluster.budget(key) else { return Vec::new() };
+        // A drain leaves the pods of DaemonSets where they are.
+        let is_of_daemon_set = |pod: &Arc<Pod>| pod.daemon_set().is_some();
+        let mut pods = budget::selected(&self.cluster, budget).peekable();
+        if pods.peek().is_some() && pods.all(is_of_daemon_set) {
+            return Vec::new();
+        }
+        let mut problems = self.explain(|explainer| explainer.problems(budget));
+        problems.retain(|problem| problem.finding.blocks_drains());
+        problems
+    }
+
+    /// Changes a budget until none of its problems is left, or none can be corrected.
+    fn heal(&mut self, key: &BudgetKey) {
+        let mut hopeless = BTreeSet::new();
+        while let Some(problem) =
+            self.problems(key).into_iter().find(|problem| !hopeless.contains(&problem.finding))
+        {
+            hopeless.insert(problem.finding);
+            let Some(before) = self.specs.get(key).cloned() else { return };
+            for changes in self.candidates(key, problem.finding) {
+                self.write(key, &before, &changes);
+                if self.problems(key).iter().all(|left| left.finding != problem.finding) {
+                    break;
+                }
+                self.write(key, &before, &json!({}));
+            }
+        }
+    }
+
+    /// Writes a budget with a changed spec, as if the disruption controller had not seen it yet.
+    fn write(&mut self, key: &BudgetKey, object: &Value, changes: &Value) {
+        let mut object = object.clone();
+        json_patch::merge(&mut object, &json!({"spec": changes}));
+        let mut computed = object.clone();
+        // A manifest may lack the namespace.
+        json_patch::merge(&mut computed, &json!({"metadata": {"namespace": &*key.namespace}}));
+        if changes.as_object().is_some_and(|changes| !changes.is_empty()) {
+            json_patch::merge(&mut computed, &json!({"status": null}));
+        }
+        let decoded = WireObject::decode(ObjectKind::PodDisruptionBudget, &computed.to_string());
+        self.cluster.observe(ObjectEvent::Applied(decoded));
+        self.specs.insert(key.clone(), object);
+    }
+
+    /// Returns changes of the spec that may correct a problem, the best first.
+    fn candidates(&self, key: &BudgetKey, finding: Finding) -> Vec<Value> {
+        let Some(budget) = self.cluster.budget(key).filter(|budget| budget.operator.is_none()) else {
+            return Vec::new();
+        };
+        let pods: Vec<&Arc<Pod>> = budget::selected(&self.cluster, budget).collect();
+        let count = |counts: fn(&Pod) -> bool| {
+            let counted = pods.iter().filter(|pod| !pod.finished() && counts(pod)).count();
+            i32::try_from(counted).unwrap_or(i32::MAX)
+        };
+        // Nothing replaces a pod without an owner, so the last of these must be able to leave too.
+        let alive = count(|_| true);
+        let unowned = count(|pod| pod.owner.is_none());
+        let leaving = unowned + i32::from(unowned < alive);
+        let healthy = self.explain(|explainer| explainer.budget_state(budget).best_case.healthy);
+        let one_at_a_time = json!({"maxUnavailable": 1, "minAvailable": null});
+        let at_least = |pods: i32| json!({"minAvailable": pods.max(0), "maxUnavailable": null});
+        match finding {
+            Finding::NeverAllows => vec![one_at_a_time, at_least(healthy.saturating_sub(leaving))],
+            Finding::SyncFailed => {
+                let without_jobs = ["batch.kubernetes.io/job-name", "job-name"]
+                    .map(|key| json!({"key": key, "operator": "DoesNotExist"}));
+                vec![self.narrowed(key, without_jobs.to_vec()), one_at_a_time, at_least(alive - leaving)]
+            }
+            Finding::CountsNone => vec![at_least(alive - leaving)],
+            Finding::BlocksUnhealthy => vec![json!({"unhealthyPodEvictionPolicy": "AlwaysAllow"})],
+            Finding::Overlaps if !self.keeps_its_pods(budget, &pods) => {
+                let exclusion = exclusion(&self.cluster, &pods);
+                exclusion.map(|exclusion| self.narrowed(key, vec![exclusion])).into_iter().collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the selector with more requirements.
+    fn narrowed(&self, key: &BudgetKey, more: Vec<Value>) -> Value {
+        let expressions =
+            self.specs.get(key).and_then(|object| object.pointer("/spec/selector/matchExpressions"));
+        let expressions = expressions.and_then(Value::as_array).cloned().unwrap_or_default();
+        json!({"selector": {"matchExpressions": expressions.into_iter().chain(more).collect::<Vec<_>>()}})
+    }
+
+    /// Whether this one of several budgets for the same pods stays: that of an operator, or else the one with fewer other pods, or else
+    /// the one that protects more.
+    fn keeps_its_pods(&self, budget: &Arc<Pdb>, pods: &[&Arc<Pod>]) -> bool {
+        let rank = |budget: &Arc<Pdb>| {
+            let best_case = self.explain(|explainer| explainer.budget_state(budget).best_case.clone());
+            let pods = budget::selected(&self.cluster, budget).count();
+            let is_operators = budget.operator.is_some();
+            let allows = !best_case.never_allows;
+            (is_operators, allows, Reverse(pods), best_case.required, Reverse(budget.name.clone()))
+        };
+        let rivals = pods.iter().flat_map(|pod| self.cluster.budgets_of(pod));
+        let rivals: BTreeMap<&Text, &Arc<Pdb>> = rivals.map(|rival| (&rival.name, rival)).collect();
+        rivals.into_values().max_by_key(|rival| rank(rival)).is_none_or(|best| best.name == budget.name)
+    }
+}
+
+/// Returns a requirement that leaves out the pods that another budget selects too, and no others.
+fn exclusion(cluster: &Cluster, pods: &[&Arc<Pod>]) -> Option<Value> {
+    let (shared, own): (Vec<&Arc<Pod>>, Vec<&Arc<Pod>>) =
+        pods.iter().partition(|pod| cluster.budgets_of(pod).nth(1).is_some());
+    let labels = shared.first()?.labels.clone();
+    let usable = labels.iter().filter(|(key, _)| !GENERATED_LABELS.contains(&&***key));
+    let mut keys: Vec<&Text> = usable.map(|(key, _)| key).collect();
+    // The usual names of applications come first.
+    keys.sort_by_key(|key| {
+        (!matches!(&***key, "app" | "app.kubernetes.io/name" | "app.kubernetes.io/instance"), *key)
+    });
+    keys.into_iter().find_map(|key| {
+        let values: Option<BTreeSet<&Text>> = shared.iter().map(|pod| pod.labels.get(key)).collect();
+        let values = values?;
+        let leaves_others =
+            own.iter().all(|pod| pod.labels.get(key).is_none_or(|value| !values.contains(value)));
+        let values: Vec<&str> = values.into_iter().map(AsRef::as_ref).collect();
+        leaves_others.then(|| json!({"key": &**key, "operator": "NotIn", "values": values}))
+    })
+}

@@ -1,0 +1,67 @@
+//! What a drain destroys because its flags allow it: pods, data and budgets.
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+
+use crate::api::PodPolicy;
+use crate::cli::terminal::table::names;
+use crate::cluster::{Cluster, Pod};
+use crate::explain::{Clock, Explainer, Thresholds, Treatment};
+use crate::memory::Memory;
+
+/// Returns the pods that have to leave a node.
+pub fn leaving<'c>(cluster: &'c Cluster, node: &'c str, policy: &PodPolicy) -> Vec<&'c Pod> {
+    let clock = Clock::new(Timestamp::now());
+    let memory = Memory::default();
+    let thresholds = Thresholds::default();
+    let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+    let pods = cluster.pods_on(node).map(AsRef::as_ref);
+    pods.filter(|pod| explainer.judge(pod, policy).treatment != Treatment::Ignore).collect()
+}
+
+fn running<'c>(cluster: &'c Cluster, nodes: &'c [String], policy: &PodPolicy) -> Vec<&'c Pod> {
+    let pods = nodes.iter().flat_map(|node| leaving(cluster, node, policy));
+    pods.filter(|pod| !pod.finished() && !pod.terminating()).collect()
+}
+
+/// Returns a sentence about the pods that nothing creates again, and one about those that lose data.
+pub fn sentences(cluster: &Cluster, nodes: &[String], policy: &PodPolicy) -> Vec<String> {
+    let pods = running(cluster, nodes, policy);
+    let sentence = |loss: &str, has: fn(&Pod) -> bool| {
+        let lost: Vec<String> =
+            pods.iter().filter(|pod| has(pod)).map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
+        (!lost.is_empty()).then(|| format!("{loss}: {}", names(&lost)))
+    };
+    let unmanaged = sentence("no controller creates these pods again", |pod| pod.owner.is_none());
+    let with_data =
+        sentence("these pods lose the data in their emptyDir volumes", |pod| !pod.empty_dirs.is_empty());
+    unmanaged.into_iter().chain(with_data).collect()
+}
+
+/// Returns one sentence with each budget that loses more healthy pods than it allows.
+pub fn broken_budgets(
+    cluster: &Cluster,
+    nodes: &[String],
+    policy: &PodPolicy,
+    knows_budgets: bool,
+) -> String {
+    let deleted = running(cluster, nodes, policy).into_iter().filter(|pod| pod.ready);
+    let mut losses = BTreeMap::new();
+    for budget in deleted.flat_map(|pod| cluster.budgets_of(pod)) {
+        let allowed = budget.status.disruptions_allowed.max(0);
+        losses.entry((&budget.namespace, &budget.name)).or_insert((0, allowed)).0 += 1;
+    }
+    let broken = losses.into_iter().filter(|(_, (lost, allowed))| lost > allowed);
+    let broken: Vec<String> = broken
+        .map(|((namespace, name), (lost, allowed))| {
+            format!("{namespace}/{name} (loses {lost}, allows {allowed})")
+        })
+        .collect();
+    let effect = match broken.as_slice() {
+        [] if knows_budgets => "none of them is broken as they are now".to_owned(),
+        [] => "you may not list them, so any may be broken".to_owned(),
+        broken => format!("this breaks {}", broken.join(", ")),
+    };
+    format!("--disable-eviction deletes pods without asking their PodDisruptionBudgets: {effect}")
+}

@@ -1,0 +1,205 @@
+//! `kubectl drainplan explain`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use anyhow::Context as _;
+use jiff::Timestamp;
+
+use crate::api::{
+    DrainPlan, DrainPlanStatus, Eviction, Outlook, PodPolicy, Problem, Reason, Wording, compose,
+};
+use crate::cli::args::{Explain, Global, Scope, Which};
+use crate::cli::read::source::{Source, whole_name};
+use crate::cli::show::explain_report::ExplainReport;
+use crate::cli::show::explain_table;
+use crate::cli::show::plan_problems;
+use crate::cli::show::problems::Pen;
+use crate::cli::steps::try_evictions;
+use crate::cli::terminal::layout::Layout;
+use crate::cli::terminal::output::{Exit, Outcome};
+use crate::cli::terminal::table;
+use crate::cluster::{Cluster, DrainSign, Node, Pod, PodKey};
+use crate::explain::{Explainer, Judgement};
+use crate::memory::Memory;
+use crate::planner::{Claim, Settings, selects};
+
+pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome> {
+    let source = Source::open(global).await?;
+    let mut selection = Selection::of(global, arguments, &source)?;
+    let cluster = source.read(&selection.scope()).await?;
+    if let Selection::Node(name, _) = &mut selection {
+        *name = whole_name(&cluster, name).to_owned();
+    }
+    let mut memory = Memory::default();
+    let pods = selection.pods(&cluster)?;
+    let mut verified = BTreeMap::new();
+    if arguments.verify {
+        let Source::Live(live) = &source else { anyhow::bail!("--verify needs a cluster: remove --from") };
+        verified = try_evictions::all(live, &pods, &mut memory).await?;
+    }
+    // Plans only refine the answer.
+    let plans = source.plans().await.ok().flatten();
+    let knows_plans = plans.as_ref().is_some_and(|plans| plans.is_empty() || cluster.node_count() > 0);
+    let plans: Vec<DrainPlan> = plans.into_iter().flatten().filter_map(|plan| plan.0.ok()).collect();
+    let settings =
+        if plans.is_empty() { Settings::default() } else { source.settings().await.unwrap_or_default() };
+    let policies: BTreeMap<_, _> = cluster
+        .nodes()
+        .filter_map(|node| Some((&node.name, plan_of(&plans, node)?.spec.pod_policy())))
+        .collect();
+    let mut report = ExplainReport::judged_by(
+        &cluster,
+        &memory,
+        &pods,
+        verified,
+        Timestamp::now(),
+        &settings,
+        |explainer, pod| match pod.node.as_ref().and_then(|node| policies.get(node)) {
+            Some(policy) => explainer.judge(pod, policy),
+            None => without_plan(explainer, pod, knows_plans),
+        },
+    );
+    let exit = if report.is_blocked() { Exit::Blocked } else { Exit::Success };
+    let layout = &Layout::new(global);
+    report.flags = layout.flags.clone();
+    if let Selection::Node(name, _) = &selection {
+        report.problems.extend(about_node(&plans, name).cloned());
+    }
+    let of_node = Pen { layout, wording: Wording::of_plans(plans.iter(), layout.now) }.all(&report.problems);
+    let is_one = matches!(selection, Selection::Pod(_));
+    Outcome::of(global.output, &report, exit, || {
+        of_node + &explain_table::text(&report, is_one, table::width())
+    })
+}
+
+/// Returns the worst that a plan says about the node itself.
+fn about_node<'p>(plans: &'p [DrainPlan], node: &str) -> Option<&'p Problem> {
+    let statuses = plans.iter().filter(|plan| !plan.has_ended()).filter_map(|plan| plan.status.as_ref());
+    let own = statuses
+        .flat_map(DrainPlanStatus::problems)
+        .filter(|it| it.is_on(node) && Reason::parse(&it.reason).is_none());
+    own.min_by_key(|problem| problem.severity)
+}
+
+/// Returns the plan that holds a node. Otherwise it is one that will drain the node, the blocked ones first, unless another program does.
+fn plan_of<'p>(plans: &'p [DrainPlan], node: &Node) -> Option<&'p DrainPlan> {
+    if let Some(claim) = Claim::on(node) {
+        return plans.iter().find(|plan| plan.metadata.uid.as_deref() == Some(claim.uid));
+    }
+    if DrainSign::on(node).is_some() {
+        return None;
+    }
+    let coming = plans.iter().filter(|plan| !plan.has_ended() && selects(&plan.spec.nodes, node));
+    coming.min_by_key(|plan| !plan_problems::is_blocked(plan))
+}
+
+/// Judges a pod for a drain with unknown flags. A budget blocks each of them, so it says more than an emptyDir.
+fn without_plan(explainer: &Explainer<'_>, pod: &Pod, knows_plans: bool) -> Judgement {
+    let judgement = explainer.judge(pod, &PodPolicy::default());
+    if !judgement
+        .wait
+        .as_ref()
+        .is_some_and(|wait| matches!(wait.reason, Reason::LocalData | Reason::Unmanaged))
+    {
+        return judgement;
+    }
+    let command = PodPolicy { is_command: true, ..PodPolicy::default() };
+    let forced = explainer.judge(
+        pod,
+        &PodPolicy { unmanaged: Some(Eviction::Evict), empty_dir: Some(Eviction::Evict), ..command.clone() },
+    );
+    let is_held = forced
+        .wait
+        .as_ref()
+        .is_some_and(|wait| wait.reason.is_about_budgets() && wait.outlook != Outlook::WillClear);
+    if is_held {
+        return forced;
+    }
+    let mut judgement = explainer.judge(pod, &command);
+    if let Some(wait) = &mut judgement.wait {
+        let field = if wait.reason == Reason::LocalData { "emptyDir" } else { "unmanaged" };
+        wait.remedy = format!("{} (in a DrainPlan: spec.pods.{field}: Evict)", wait.remedy);
+        if !knows_plans {
+            wait.outlook = Outlook::MayClear;
+            wait.message = compose!(
+                "{} The DrainPlans for its node could not be read, and one of them may evict this pod.",
+                wait.message
+            );
+        }
+    }
+    judgement
+}
+
+/// The pods to explain.
+pub enum Selection {
+    All(Scope),
+    Node(String, Scope),
+    Pod(PodKey),
+}
+
+impl Selection {
+    fn of(global: &Global, arguments: &Explain, source: &Source) -> anyhow::Result<Self> {
+        let scope = global.namespace.clone().map_or(Scope::All, Scope::One);
+        match &arguments.which {
+            Some(Which::Node { name }) => Ok(Self::Node(name.clone(), scope)),
+            Some(Which::Pod { name }) => {
+                let (namespace, name) = match (name.split_once('/'), source.scope(global)) {
+                    (Some((namespace, name)), _) => (namespace.to_owned(), name),
+                    (None, Scope::One(namespace)) => (namespace, name.as_str()),
+                    (None, Scope::All) => {
+                        anyhow::bail!(
+                            "the namespace of the pod is missing: write NAMESPACE/NAME, or add -n NAMESPACE"
+                        )
+                    }
+                };
+                Ok(Self::Pod(PodKey { namespace: namespace.into(), name: name.into() }))
+            }
+            None => Ok(Self::All(scope)),
+        }
+    }
+
+    /// Returns the namespaces to read. Budgets select pods of their own namespace only.
+    fn scope(&self) -> Scope {
+        match self {
+            Self::All(scope) | Self::Node(_, scope) => scope.clone(),
+            Self::Pod(key) => Scope::One(key.namespace.to_string()),
+        }
+    }
+
+    /// Returns the pods, by namespace and name.
+    pub fn pods(&self, cluster: &Cluster) -> anyhow::Result<Vec<Arc<Pod>>> {
+        match self {
+            Self::All(scope) => {
+                let mut pods: Vec<_> =
+                    cluster.pods().filter(|pod| scope.contains(&pod.namespace)).cloned().collect();
+                pods.sort_by_key(|pod| pod.key());
+                Ok(pods)
+            }
+            Self::Node(name, scope) => {
+                let pods: Vec<_> =
+                    cluster.pods_on(name).filter(|pod| scope.contains(&pod.namespace)).cloned().collect();
+                if pods.is_empty() && cluster.node(name).is_none() {
+                    // A user who selects a namespace may have no permission to list nodes.
+                    anyhow::bail!(match scope {
+                        Scope::All => format!("there is no node {name}; kubectl get nodes lists the nodes"),
+                        Scope::One(namespace) => format!(
+                            "namespace {namespace} has no pod on node {name}, and that node does not exist or cannot be read; \
+                             kubectl get pods -n {namespace} -o wide lists the pods with their nodes"
+                        ),
+                    });
+                }
+                Ok(pods)
+            }
+            Self::Pod(key) => {
+                let pod = cluster.pod(key).with_context(|| {
+                    format!(
+                        "there is no pod {}/{}; kubectl get pods -n {} lists the pods",
+                        key.namespace, key.name, key.namespace
+                    )
+                })?;
+                Ok(vec![Arc::clone(pod)])
+            }
+        }
+    }
+}

@@ -1,0 +1,222 @@
+//! `kubectl drainplan forecast`: when a plan will be done, and what would make it faster.
+
+mod server_check;
+pub mod text;
+
+use std::path::PathBuf;
+
+use anyhow::{bail, ensure};
+use jiff::Timestamp;
+use kube::ResourceExt as _;
+
+use crate::api::{DrainPlan, PlanWarning};
+use crate::cli::args::{self, Format, Global};
+use crate::cli::read::object_fields;
+use crate::cli::read::source::{self, Source};
+use crate::cli::steps::new_plan::manifest;
+use crate::cli::steps::threads::Threads;
+use crate::cli::terminal::layout::Layout;
+use crate::cli::terminal::output::{Exit, Outcome, say, warn};
+use crate::cli::terminal::screen::Spinner;
+use crate::cli::terminal::table;
+use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes, only_plan};
+use crate::forecast::{
+    Assumptions, Forecast, NotChecked, Progress, Question, forecast_on, lay_over, new_plan, page,
+};
+use crate::planner::Settings;
+use text::{advice, first_answer};
+
+/// The name of a plan from flags.
+const NAMELESS: &str = "new-plan";
+
+/// The plan that the command line asks about.
+enum Subject {
+    /// The name of a plan in the cluster.
+    Existing(String),
+    /// A plan from a file or from flags, with all objects of that file.
+    New(Box<DrainPlan>, Vec<Manifest>),
+}
+
+/// A file of `--with`.
+struct Changes {
+    file: String,
+    objects: Vec<Manifest>,
+}
+
+pub async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::Result<Outcome> {
+    let now = Timestamp::now();
+    let subject = Subject::of(global, arguments)?;
+    let source = Source::open(global).await?;
+    let changes = read_changes(global, &source, &arguments.with)?;
+    validate(&source, &subject, &changes).await?;
+
+    let (mut cluster, mut plans) = source::for_forecast(&source).await?;
+    let plan = subject.add_to(&mut plans, now)?;
+    for Changes { file, objects } in &changes {
+        lay_file_over(&mut cluster, file, objects)?;
+    }
+    if cluster.node_count() == 0 {
+        match source {
+            Source::Live(_) => bail!("the cluster has no nodes, or you may not list them"),
+            Source::Files { .. } => {
+                bail!("the files have no nodes: they need nodes, pods, PDBs and workloads")
+            }
+        }
+    }
+    let assumptions = Assumptions {
+        termination: arguments.termination.as_ref().map(|text| text.0),
+        maintenance: arguments.maintenance.as_ref().map(|text| text.0),
+        ..Assumptions::default()
+    };
+    let settings = settings(&source, arguments).await;
+    let question = Question { cluster, plans, plan, now, settings, assumptions };
+
+    let layout = if arguments.all { Layout::new(global) } else { Layout::new(global).on_one_screen() };
+    let mut report = simulate(&question, global.output, &layout)?;
+    if let Source::Files { warnings, .. } = source {
+        for message in warnings {
+            report.not_checked.push(NotChecked { reason: "Files", pods: 0, message });
+        }
+    }
+    if global.output == Format::Html {
+        return Ok(Outcome::page(page(&report), exit(&report)));
+    }
+    Outcome::of(global.output, &report, exit(&report), || advice(&report, table::width()))
+}
+
+impl Subject {
+    fn of(global: &Global, arguments: &args::Forecast) -> anyhow::Result<Self> {
+        if let Some(name) = &arguments.plan {
+            return Ok(Self::Existing(name.clone()));
+        }
+        if let Some(path) = &arguments.file {
+            let (file, text) = source::read(path)?;
+            return Self::parse(&file, &text);
+        }
+        if arguments.spec.has_nodes() {
+            let plan = manifest(NAMELESS, &arguments.spec.to_spec(Some("Uncordon"))?)?;
+            return Self::parse("the command line", &plan.to_string());
+        }
+        if global.from.len() > 1 {
+            bail!(
+                "name a plan, or its file with -f FILE. Write the name before --from, or it counts as a file"
+            );
+        }
+        bail!("name a plan, or its file with -f FILE, or select nodes with -l SELECTOR")
+    }
+
+    fn parse(file: &str, text: &str) -> anyhow::Result<Self> {
+        Ok(Self::New(Box::new(only_plan(file, text)?), objects(file, text)?))
+    }
+
+    /// Puts a new plan among those of the cluster, in place of one with its name. Returns the name.
+    fn add_to(self, plans: &mut Vec<DrainPlan>, now: Timestamp) -> anyhow::Result<String> {
+        let name = match self {
+            Self::Existing(name) => name,
+            Self::New(plan, _) => {
+                let name = plan.name_any();
+                plans.retain(|other| other.name_any() != name);
+                plans.push(new_plan(*plan, now));
+                name
+            }
+        };
+        if plans.iter().any(|plan| plan.name_any() == name && plan.metadata.deletion_timestamp.is_some()) {
+            bail!("plan {name} is being deleted; `kubectl drainplan status {name}` says what it waits for");
+        }
+        Ok(name)
+    }
+}
+
+fn read_changes(global: &Global, source: &Source, paths: &[PathBuf]) -> anyhow::Result<Vec<Changes>> {
+    let default_namespace = match source {
+        Source::Live(live) => live.default_namespace(),
+        Source::Files { .. } => "default",
+    };
+    let mut changes = Vec::new();
+    for path in paths {
+        let (file, text) = source::read(path)?;
+        let mut objects = objects(&file, &text)?;
+        object_fields::set_namespace(&mut objects, global.namespace.as_deref().unwrap_or(default_namespace));
+        changes.push(Changes { file, objects });
+    }
+    Ok(changes)
+}
+
+/// Lets the API server check the new objects, if there is one.
+async fn validate(source: &Source, subject: &Subject, changes: &[Changes]) -> anyhow::Result<()> {
+    let Source::Live(live) = source else { return Ok(()) };
+    for Changes { objects, .. } in changes {
+        server_check::check(live, objects).await?;
+    }
+    if let Subject::New(_, objects) = subject {
+        server_check::check(live, objects).await?;
+    }
+    Ok(())
+}
+
+/// Returns the settings of the controller, with the limit of the command line.
+async fn settings(source: &Source, arguments: &args::Forecast) -> Settings {
+    let known = source.settings().await;
+    if known.is_none() && arguments.max_cordoned_nodes.is_none() {
+        warn(
+            "cannot read the Lease of the controller, so no limit is assumed; write --max-cordoned-nodes if it has one",
+        );
+    }
+    let mut settings = known.unwrap_or_default();
+    if let Some(limit) = &arguments.max_cordoned_nodes {
+        settings.max_cordoned_nodes.clone_from(limit);
+    }
+    settings
+}
+
+fn exit(report: &Forecast) -> Exit {
+    let ends_in_time = report.ends_at.is_some() && report.fits_window != Some(false);
+    let would_fail = report.warnings.iter().any(PlanWarning::foresees_failure);
+    let is_blocked = report.nodes.iter().any(|node| node.blocked);
+    if ends_in_time && !would_fail && !is_blocked { Exit::Success } else { Exit::Blocked }
+}
+
+/// Computes the forecast on all cores. If the output is a table, its first part is printed as soon as it is known.
+fn simulate(question: &Question, format: Format, layout: &Layout) -> anyhow::Result<Forecast> {
+    let spinner = Spinner::start("simulating the plan");
+    let show = |progress: Progress| spinner.say(&progress.to_string());
+    let threads = Threads::for_pods(question.cluster.pod_count_of_all(), show);
+    let print = |first: &Forecast| {
+        if format == Format::Table {
+            say(format, &first_answer(first, layout));
+        }
+    };
+    Ok(forecast_on(question, &threads, print)?)
+}
+
+/// Returns the objects in the text of a file.
+pub fn objects(file: &str, text: &str) -> anyhow::Result<Vec<Manifest>> {
+    let mut notes = Notes { refuses: true, ..Notes::default() };
+    let objects = cluster::manifests(file, text, Accept::Valid, &mut notes);
+    ensure!(notes.skipped.is_empty(), "{}", source::skipped(&notes).join("; "));
+    Ok(objects)
+}
+
+/// Changes the cluster as a file of `--with` says.
+fn lay_file_over(cluster: &mut Cluster, file: &str, objects: &[Manifest]) -> anyhow::Result<()> {
+    let mut files = Files::default();
+    for Manifest { object, document, .. } in objects {
+        files.add_object_of(file, *document, &object.to_string());
+    }
+    let (manifests, notes) = files.finish();
+    for warning in source::skipped(&notes) {
+        warn(&warning);
+    }
+    if lay_over(cluster, &manifests).is_empty() {
+        bail!(
+            "{file} changes nothing: --with takes PodDisruptionBudgets, nodes, and workloads that exist with another number of replicas"
+        );
+    }
+    for budget in manifests.budgets().filter(|budget| cluster.pods_selected_by(budget).next().is_none()) {
+        warn(&format!(
+            "{file}: PDB {}/{} selects no pod; check its namespace and selector",
+            budget.namespace, budget.name
+        ));
+    }
+    Ok(())
+}

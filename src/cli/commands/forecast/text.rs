@@ -1,0 +1,172 @@
+//! The text of `kubectl drainplan forecast`.
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+
+use crate::api::words::MAX_NAMES;
+use crate::api::{Wording, visible_line};
+use crate::cli::show::problems::Pen;
+use crate::cli::terminal::layout::Layout;
+use crate::cli::terminal::table::{self, Table, instant, paragraph};
+use crate::forecast::{Forecast, NodeForecast, span};
+
+/// How many nodes the table shows.
+const MAX_NODES: usize = 100;
+const MAX_BUDGETS: usize = 10;
+/// With more nodes, the first sentence has left the screen, and is repeated at the end.
+const NODES_ON_SCREEN: usize = 20;
+
+/// Returns the first part of the text, which needs no advice: the end, the warnings and the nodes.
+pub fn first_answer(forecast: &Forecast, layout: &Layout) -> String {
+    let width = layout.width;
+    let mut parts = vec![paragraph(&headline(forecast), width)];
+    for warning in &forecast.warnings {
+        parts.push(paragraph(&format!("Warning: {}.", visible_line(&warning.message)), width));
+    }
+    let pen = Pen { layout, wording: Wording::new(None, forecast.now) };
+    let is_long = forecast.problems.iter().any(|impact| impact.objects.len() > MAX_NAMES);
+    if is_long && layout.height.is_some() {
+        parts.push(pen.all(&forecast.problems) + "  --all lists all of them.\n");
+    } else if !forecast.problems.is_empty() {
+        parts.push(pen.with_all_objects(&forecast.problems));
+    }
+    if !forecast.nodes.is_empty() {
+        parts.push(node_table(forecast, width));
+    }
+    parts.join("\n")
+}
+
+fn node_table(forecast: &Forecast, width: usize) -> String {
+    let length = forecast.starts_at.zip(forecast.ends_at).map(|(start, end)| end.duration_since(start));
+    let format = if length.is_some_and(|length| length.as_hours() < 24) { "%H:%M:%S" } else { "%b %d %H:%M" };
+    let mut table = Table::new(&["NODE", "STARTS", "ENDS", "TAKES", "WAITS FOR"], width);
+    for node in forecast.nodes.iter().take(MAX_NODES) {
+        table.row(node_row(node, format));
+        if node.blocked
+            && let Some(message) = &node.message
+        {
+            table.shortened("  ", message, 8, "-o json has all of it");
+        }
+    }
+    if forecast.nodes.len() > MAX_NODES {
+        table.sentence(&format!("and {} more nodes (-o json lists all)", forecast.nodes.len() - MAX_NODES));
+    }
+    table.render()
+}
+
+fn node_row(node: &NodeForecast, format: &str) -> Vec<String> {
+    if node.blocked {
+        return [node.name.as_str(), "-", "-", "-", "blocked"].map(str::to_owned).to_vec();
+    }
+    let takes = match (node.starts_at, node.ends_at) {
+        (Some(start), Some(end)) => span(end.duration_since(start).as_secs()),
+        _ => "-".to_owned(),
+    };
+    let waits = match &node.reason {
+        Some(reason) => format!("no drain ({reason})"),
+        None => waits(node),
+    };
+    vec![node.name.clone(), time(node.starts_at, format), time(node.ends_at, format), takes, waits]
+}
+
+fn time(at: Option<Timestamp>, format: &str) -> String {
+    match at {
+        Some(at) => at.strftime(format).to_string(),
+        None => "-".to_owned(),
+    }
+}
+
+/// Returns the rest of the text: what would save time, and what is assumed.
+pub fn advice(forecast: &Forecast, width: usize) -> String {
+    let mut budgets = Table::new(&["BUDGET", "NODES WAIT", "FASTER WITH", "SAVES"], width);
+    for budget in forecast.budgets.iter().take(MAX_BUDGETS) {
+        let faster = budget.faster_by.first();
+        budgets.row(vec![
+            format!("{}/{}", budget.namespace, budget.name),
+            span(budget.seconds),
+            faster.map_or_else(|| "-".to_owned(), |faster| faster.change.clone()),
+            faster.map_or_else(|| "-".to_owned(), |faster| span(faster.seconds)),
+        ]);
+    }
+    if forecast.budgets.len() > MAX_BUDGETS {
+        budgets.sentence(&format!("and {} more (-o json lists all)", forecast.budgets.len() - MAX_BUDGETS));
+    }
+    let mut room = Table::new(&["NO ROOM FOR", "PODS", "HOW LONG"], width);
+    for pods in &forecast.no_room_for {
+        room.row(vec![
+            format!("{} in {}", pods.owner, pods.namespace),
+            pods.pods.to_string(),
+            pods.how_long(),
+        ]);
+    }
+    let mut parts = vec![budgets.render(), room.render()];
+    parts.retain(|table| !table.is_empty());
+    if let Some(advice) = forecast.describe_pace() {
+        parts.push(paragraph(&advice, width));
+    }
+    for gap in &forecast.not_checked {
+        parts.push(paragraph(&format!("Note: {}.", visible_line(&gap.message)), width));
+    }
+    let mut assumption = forecast.assumed.describe();
+    if forecast.assumed.termination_seconds.is_none() {
+        assumption += " Write --termination 20s if your pods take that long.";
+    }
+    parts.push(paragraph(&assumption, width));
+    if forecast.nodes.len() > NODES_ON_SCREEN {
+        parts.push(paragraph(&headline(forecast), width));
+    }
+    format!("\n{}", parts.join("\n"))
+}
+
+/// Says when the plan will be done, and whether that is in its window.
+fn headline(forecast: &Forecast) -> String {
+    let name = visible_line(&forecast.plan).into_owned();
+    let blocked = forecast.blocked_nodes();
+    let (Some(start), Some(end), Some(seconds)) = (forecast.starts_at, forecast.ends_at, forecast.seconds)
+    else {
+        let why = forecast.message.as_deref().unwrap_or("no drain can begin");
+        return format!("{name} will not end: {}", visible_line(why));
+    };
+    if let Some(why) = forecast.message.as_ref().filter(|_| forecast.nodes.is_empty()) {
+        return format!("{name} has nothing to do now: {}.", visible_line(why));
+    }
+    let has_note = |reason| forecast.not_checked.iter().any(|gap| gap.reason == reason);
+    let result = match blocked {
+        0 if has_note("HeldNow") => "is held now (see the note). If it went on, it would be done".to_owned(),
+        0 if has_note("NewNodes") => {
+            "depends on new nodes from the autoscaler. With them it will be done".to_owned()
+        }
+        0 => "will be done".to_owned(),
+        blocked => format!("will fail, with {blocked} of {} nodes blocked,", forecast.nodes.len()),
+    };
+    let window = match (forecast.fits_window, forecast.window_closes_at) {
+        (Some(true), Some(closes)) => format!(" It fits its window, which closes at {}.", instant(closes)),
+        (Some(false), Some(closes)) => {
+            let then = if blocked == 0 { ", and goes on in the next one" } else { "" };
+            format!(" It does not fit its window, which closes at {}{then}.", instant(closes))
+        }
+        _ => String::new(),
+    };
+    let slowest = forecast.describe_slowest().map(|slowest| format!(" {slowest}")).unwrap_or_default();
+    format!(
+        "{name} {result} at {}, {} after its start at {}.{window}{slowest}",
+        instant(end),
+        span(seconds),
+        instant(start)
+    )
+}
+
+/// Returns what a node waits for, the longest first.
+fn waits(node: &NodeForecast) -> String {
+    let mut sums: BTreeMap<&str, i64> = BTreeMap::new();
+    for wait in &node.waits {
+        let cause = wait.budget.as_deref().unwrap_or(&wait.reason);
+        *sums.entry(cause).or_default() += wait.until.duration_since(wait.from).as_secs();
+    }
+    let mut sums: Vec<(&str, i64)> = sums.into_iter().collect();
+    sums.sort_by_key(|(cause, seconds)| (-seconds, *cause));
+    let sums: Vec<String> =
+        sums.iter().map(|(cause, seconds)| format!("{cause} {}", span(*seconds))).collect();
+    table::names(&sums).replace(',', ", ")
+}

@@ -1,0 +1,20 @@
+//! One module for each command, with its name. No command imports another.
+
+pub mod budgets;
+pub mod clean_nodes;
+pub mod completion;
+pub mod create;
+pub mod doctor;
+pub mod drain;
+pub mod explain;
+pub mod forecast;
+pub mod import;
+pub mod lab;
+pub mod list;
+pub mod nodes;
+pub mod reboot;
+pub mod resume;
+pub mod retry;
+pub mod status;
+pub mod stop;
+pub mod windows;

@@ -1,0 +1,250 @@
+//! `kubectl drainplan retry`: a new plan for the nodes that have failed. The spec of an ended plan cannot change.
+
+use std::collections::BTreeSet;
+
+use anyhow::{Context as _, bail, ensure};
+use k8s_openapi::api::core::v1::Node;
+use kube::Api;
+use kube::api::{ListParams, ObjectMeta};
+use serde_json::{Value, json};
+
+use crate::api::names::{IF_REQUIRED, LEFT_CORDONED, MAINTENANCE};
+use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, PlanPhase, StopEnd, Wording};
+use crate::cli::args::Global;
+use crate::cli::args::drain::DryRun;
+use crate::cli::args::new_plan::{Retry, at_any_time, one_run};
+use crate::cli::read::live::Live;
+use crate::cli::read::plans::{self, excluded_until};
+use crate::cli::steps::change_plan;
+use crate::cli::steps::new_plan;
+use crate::cli::terminal::output::{Exit, Outcome, confirm, say, warn};
+use crate::controller::transport::connection::url_path::segment;
+
+pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> {
+    let name = &arguments.plan;
+    let flags = global.connection.cluster_flags();
+    let live = Live::connect(global).await?;
+    say(global.output, &live.context_line());
+    let (plan, mut spec) = plans::get_as_written(&live, name).await?;
+    let Some(status) =
+        plan.status.as_ref().filter(|status| status.run_has_ended() || !status.stopped_by.is_empty())
+    else {
+        bail!("plan {name} has not ended; `kubectl drainplan status {name}{flags}` says what it waits for")
+    };
+    let stops = if plan.spec.repeats() { status.stopped_by.as_slice() } else { &[] };
+    ensure!(
+        stops.is_empty() || stops.iter().any(|node| node.ends_by != StopEnd::Acceptance.as_str()),
+        "no retry can end the stop of plan {name}, because its failed node was rolled back or deleted. Remove or correct the update on \
+         the other nodes, then run: kubectl drainplan resume {name} --accept{flags}"
+    );
+    let ended = status.ended_run().map(|run| run.phase).or(status.phase);
+    let (failed, unstarted) = nodes(&live, &plan, status).await?;
+    ensure!(
+        ended != Some(PlanPhase::Completed) || !failed.is_empty(),
+        "plan {name} has completed, so there is nothing to retry"
+    );
+    let hint = format!("plan {name} did not start {}; --unstarted takes those too", count(&unstarted));
+    let mut names = if arguments.unstarted { [failed, unstarted.clone()].concat() } else { failed };
+    names.sort_by_cached_key(|name| was_unanswered(status, name));
+    ensure!(!names.is_empty() || unstarted.is_empty(), "no node has failed, but {hint}");
+    ensure!(
+        !names.is_empty(),
+        "plan {name} has no failed node that still exists, so there is nothing to retry"
+    );
+    if !stops.is_empty() && arguments.unstarted && !unstarted.is_empty() {
+        warn(&format!(
+            "--unstarted also gives the update to {}, although a node has failed with it",
+            count(&unstarted)
+        ));
+    } else if stops.is_empty() && !arguments.unstarted && !unstarted.is_empty() {
+        warn(&hint);
+    }
+
+    json_patch::merge(&mut spec, &one_run());
+    json_patch::merge(&mut spec, &json!({"nodes": null}));
+    if arguments.now {
+        if !may_pass_exclusion(&plan, arguments)? {
+            return Ok(Outcome::success("Nothing was changed.\n".to_owned()));
+        }
+        json_patch::merge(&mut spec, &at_any_time());
+    }
+    json_patch::merge(
+        &mut spec,
+        &json!({"nodes": {"names": names, "whenCordoned": plan.spec.nodes.when_cordoned}}),
+    );
+    arguments.set.iter().try_for_each(|field| field.apply(&mut spec))?;
+    let names: Vec<String> = spec
+        .pointer("/nodes/names")
+        .and_then(|names| serde_json::from_value(names.clone()).ok())
+        .unwrap_or_default();
+    let mut new_name =
+        arguments.name.clone().unwrap_or_else(|| next_name(name, status.run.filter(|_| plan.spec.repeats())));
+    while let Some(earlier) = Api::<DrainPlan>::all(live.once()).get_opt(&segment(&new_name)?).await? {
+        if !earlier.has_ended()
+            && arguments.now
+            && earlier.spec.nodes.names.iter().any(|node| names.contains(node))
+        {
+            return start_now(global, &live, &new_name, arguments).await;
+        }
+        let has_failed =
+            earlier.status.as_ref().is_some_and(|status| status.phase == Some(PlanPhase::Failed));
+        if arguments.name.is_some() || !earlier.has_ended() {
+            break;
+        }
+        ensure!(
+            has_failed || !stops.is_empty(),
+            "plan {new_name} has retried these nodes and has completed, so there is nothing to retry"
+        );
+        new_name = next_name(&new_name, None);
+    }
+    let mut new = new_plan::manifest(&new_name, &spec)?;
+    if plan.reboots_if_required() {
+        json_patch::merge(&mut new, &json!({"metadata": {"annotations": {IF_REQUIRED: "true"}}}));
+    }
+    say(global.output, &format!("retrying {}\n", count(&names)));
+    if spec.get("windows").is_some() && arguments.name.is_none() {
+        say(
+            global.output,
+            &format!(
+                "Work that is left waits for a window. To start it now: kubectl drainplan retry {name} --now{flags}\n"
+            ),
+        );
+    }
+    let exists =
+        format!("choose another --name, or see what it does: kubectl drainplan status {new_name}{flags}");
+    if !stops.is_empty() {
+        say(
+            global.output,
+            &format!("Afterwards, see how plan {name} goes on: kubectl drainplan status {name}{flags}\n"),
+        );
+    }
+    new_plan::send(global, Some(&live), (&new, arguments.dry_run), &exists).await
+}
+
+/// Names an exclusion that is in force, and asks.
+fn may_pass_exclusion(plan: &DrainPlan, arguments: &Retry) -> anyhow::Result<bool> {
+    let wording = Wording::new(plan.spec.time_zone(), jiff::Timestamp::now());
+    let Some(end) = excluded_until(&plan.spec, wording.now) else { return Ok(true) };
+    warn(&format!("plan {} is in an exclusion until {}", arguments.plan, wording.time(end)));
+    Ok(arguments.yes || arguments.dry_run != DryRun::None || confirm("Retry during this exclusion?")?)
+}
+
+/// Removes the calendar of a retry that has not ended.
+async fn start_now(global: &Global, live: &Live, name: &str, arguments: &Retry) -> anyhow::Result<Outcome> {
+    let flags = global.connection.cluster_flags();
+    let (_, mut spec) = plans::get_as_written(live, name).await?;
+    json_patch::merge(&mut spec, &at_any_time());
+    let mut changed = spec.clone();
+    arguments.set.iter().try_for_each(|field| field.apply(&mut changed))?;
+    ensure!(
+        changed == spec,
+        "plan {name} retries these nodes with other settings. Remove --set, or run: kubectl delete drainplan {name}{flags}"
+    );
+    if arguments.dry_run == DryRun::None {
+        change_plan::merge(live, name, &json!({"spec": at_any_time()})).await?;
+    }
+    Outcome::of(global.output, &new_plan::manifest(name, &spec)?, Exit::Success, || match arguments.dry_run {
+        DryRun::None => format!(
+            "plan {name} waits for no window\nTo follow it: kubectl drainplan status {name} --watch{flags}\n"
+        ),
+        DryRun::Client | DryRun::Server => format!("plan {name} waits for no window (dry run)\n"),
+    })
+}
+
+/// Counts and names nodes: `5 nodes (a, b, c, …)`.
+fn count(names: &[String]) -> String {
+    let first: Vec<&str> =
+        names.iter().map(String::as_str).take(3).chain((names.len() > 3).then_some("…")).collect();
+    format!("{} {} ({})", names.len(), if names.len() == 1 { "node" } else { "nodes" }, first.join(", "))
+}
+
+/// Returns the nodes that have failed, and those that were never started. Deleted nodes are left out.
+async fn nodes(
+    live: &Live,
+    plan: &DrainPlan,
+    status: &DrainPlanStatus,
+) -> anyhow::Result<(Vec<String>, Vec<String>)> {
+    let all = Api::<Node>::all(live.reader())
+        .list_metadata(&ListParams::default())
+        .await
+        .context("cannot list the nodes")?
+        .items;
+    let existing: BTreeSet<String> = all.iter().map(kube::ResourceExt::name_any).collect();
+    // A plan takes no node that has joined since its start.
+    let older: Vec<_> =
+        all.iter().filter(|node| node.metadata.creation_timestamp <= status.started_at).collect();
+    let selected = new_plan::selected(plan, &older)?;
+    let listed =
+        status.nodes.iter().filter(|node| node.phase == NodePhase::Failed).map(|node| node.name.clone());
+    let mut failed: Vec<String> = listed.chain(status.more_failed.iter().map(ToString::to_string)).collect();
+    // A node can fail after its run has ended.
+    for node in all.iter().filter(|node| has_failed_for(&node.metadata, plan)) {
+        let name = kube::ResourceExt::name_any(node);
+        if !failed.contains(&name) {
+            failed.push(name);
+        }
+    }
+    failed.retain(|name| existing.contains(name));
+    failed.sort_by_cached_key(|name| selected.iter().position(|other| other == name));
+    let has_ended = |name: &String| {
+        [&status.more_done, &status.more_failed, &status.more_skipped]
+            .into_iter()
+            .any(|names| names.has(name))
+            || status.nodes.iter().any(|node| node.name == *name && node.phase.has_ended())
+    };
+    let has_pending = status.node_counts.as_ref().is_some_and(|counts| counts.pending > 0);
+    let is_due = |name: &str| {
+        status
+            .needs
+            .as_ref()
+            .is_none_or(|needs| needs.node(name).is_some_and(|need| need.state == NeedState::Due))
+    };
+    let unstarted = selected
+        .into_iter()
+        .filter(|name| has_pending && existing.contains(name) && !has_ended(name) && is_due(name));
+    let unstarted = unstarted.filter(|name| !failed.contains(name)).collect();
+    Ok((failed, unstarted))
+}
+
+/// Whether an operator has not reacted on a node. Such nodes go last, because they would hold the others again.
+fn was_unanswered(status: &DrainPlanStatus, name: &str) -> bool {
+    status.nodes.iter().any(|node| node.name == name && node.times_unanswered > 0)
+}
+
+/// Whether a node was left cordoned for a failure of this plan, or this plan has retried that failure in vain.
+fn has_failed_for(node: &ObjectMeta, plan: &DrainPlan) -> bool {
+    let Some(annotations) = &node.annotations else { return false };
+    let Some(first) = annotations.get(LEFT_CORDONED) else { return false };
+    let record: Option<Value> = annotations.get(MAINTENANCE).and_then(|text| serde_json::from_str(text).ok());
+    let last = record.as_ref().and_then(|record| record.get("plan")?.as_str());
+    [Some(first.as_str()), last].contains(&plan.metadata.name.as_deref())
+}
+
+/// Returns the name of the new plan. The same command gives the same name, so two retries never run at once.
+fn next_name(name: &str, run: Option<i32>) -> String {
+    let earlier = name.rsplit_once("-retry").and_then(|(first, number)| match number {
+        "" => Some((first, 1)),
+        _ => Some((first, number.strip_prefix('-')?.parse::<u16>().ok()?)),
+    });
+    let (first, end) = match (run, earlier) {
+        (Some(run), _) => (name, format!("-run-{run}-retry")),
+        (None, Some((first, number))) => (first, format!("-retry-{}", u32::from(number) + 1)),
+        (None, None) => (name, "-retry".to_owned()),
+    };
+    let first: String = first.chars().take(253 - end.len()).collect();
+    format!("{}{end}", first.trim_end_matches(['-', '.']))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_count_the_retries() {
+        let names =
+            [("k", None), ("k-retry", None), ("k-retry-9", None), ("k-retrying", None), ("k", Some(3))];
+        let expected = ["k-retry", "k-retry-2", "k-retry-10", "k-retrying-retry", "k-run-3-retry"];
+        assert_eq!(names.map(|(name, run)| next_name(name, run)), expected);
+        assert!(crate::api::syntax::is_subdomain(&next_name(&"a.".repeat(127)[..253], None)));
+    }
+}

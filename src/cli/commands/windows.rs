@@ -1,0 +1,130 @@
+//! `kubectl drainplan windows`: when the windows of a plan open and close.
+
+use jiff::Timestamp;
+use jiff::tz::TimeZoneDatabase;
+use kube::ResourceExt as _;
+use serde::Serialize;
+
+use crate::api::{DrainPlan, Window, visible_line};
+use crate::cli::args::{Global, Windows};
+use crate::cli::read::live::Live;
+use crate::cli::read::plans;
+use crate::cli::read::source;
+use crate::cli::terminal::output::{Exit, Outcome};
+use crate::cli::terminal::table::{self, Table, instant};
+use crate::cluster::only_plan;
+use crate::planner::{Calendar, Open};
+
+/// The report. Scripts read its JSON, so its keys stay.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct WindowsReport {
+    open: bool,
+    closes_at: Option<Timestamp>,
+    upcoming: Vec<Upcoming>,
+    /// Why the API server refuses the plan.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    problems: Vec<String>,
+    /// Which windows probably open more often than meant.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
+    #[serde(skip)]
+    never: bool,
+}
+
+#[derive(Debug, Serialize)]
+struct Upcoming {
+    opens: Timestamp,
+    closes: Option<Timestamp>,
+}
+
+pub async fn run(global: &Global, windows: &Windows) -> anyhow::Result<Outcome> {
+    let plan = if let Some(path) = &windows.file {
+        let (file, text) = source::read(path)?;
+        only_plan(&file, &text)?
+    } else {
+        plans::get(&Live::connect(global).await?, windows.plan.as_deref().unwrap_or_default()).await?
+    };
+    let at = windows.at.unwrap_or_else(Timestamp::now);
+    let report = report(&plan, at, windows.next)?;
+    let exit = if report.problems.is_empty() { Exit::Success } else { Exit::Error };
+    Outcome::of(global.output, &report, exit, || table(&plan, &report, at, table::width()))
+}
+
+pub fn report(plan: &DrainPlan, at: Timestamp, next: usize) -> anyhow::Result<WindowsReport> {
+    let calendar =
+        Calendar::of(&plan.spec).map_err(|problem| anyhow::anyhow!("{}: {problem}", plan.name_any()))?;
+    let (open, first) = calendar.around(at);
+    let times = std::iter::successors(first, |open| calendar.following(open)).take(next);
+    let upcoming =
+        times.filter_map(|Open { opens, closes }| Some(Upcoming { opens: opens?, closes })).collect();
+    Ok(WindowsReport {
+        open: open.is_some(),
+        closes_at: open.and_then(|open| open.closes),
+        upcoming,
+        problems: problems(plan),
+        warnings: Calendar::warnings(&plan.spec).collect(),
+        never: first.is_none(),
+    })
+}
+
+/// Returns the errors about windows that are too short for a node. The API server refuses them.
+fn problems(plan: &DrainPlan) -> Vec<String> {
+    let needed = plan.spec.node_timeout();
+    let short =
+        |window: &&Window| window.duration.value() < needed.value() && !plan.spec.finishes_after_window();
+    let problems = plan.spec.windows.iter().filter(short).map(|window| {
+        format!(
+            "The API server refuses this plan: window {} lasts {}, but timeouts.node is {needed}. Write a longer window, \
+             a shorter timeouts.node, or onWindowEnd: Finish.",
+            window.schedule, window.duration
+        )
+    });
+    problems.collect()
+}
+
+pub fn table(plan: &DrainPlan, report: &WindowsReport, at: Timestamp, width: usize) -> String {
+    let name = visible_line(&plan.name_any()).into_owned();
+    let now = match (report.open, report.closes_at) {
+        (true, Some(closes)) => format!("{name} is open at {}, until {}.", instant(at), instant(closes)),
+        (true, None) if plan.spec.windows.is_empty() => {
+            format!("{name} has no windows: it may drain nodes at any time.")
+        }
+        (true, None) => format!("{name} is open at {}, and does not close.", instant(at)),
+        (false, _) if report.never => {
+            format!("{name} is closed at {} and never opens.", instant(at))
+        }
+        (false, _) => format!("{name} is closed at {}.", instant(at)),
+    };
+    let mut table = Table::new(&["OPENS", "CLOSES", "DURATION", "LOCAL TIME"], width);
+    let zones: Vec<&str> =
+        plan.spec.windows.iter().map(|window| window.time_zone.as_deref().unwrap_or("UTC")).collect();
+    for Upcoming { opens, closes } in &report.upcoming {
+        table.row(vec![
+            instant(*opens),
+            closes.map_or_else(|| "-".to_owned(), instant),
+            closes.map_or_else(|| "-".to_owned(), |closes| format!("{:#}", closes.duration_since(*opens))),
+            local_time(*opens, *closes, &zones),
+        ]);
+    }
+    for problem in &report.problems {
+        table.sentence(problem);
+    }
+    for warning in &report.warnings {
+        table.sentence(&format!("Warning: {warning}."));
+    }
+    format!("{now}\n{}", table.render())
+}
+
+/// Returns the local time of a window, if all windows of the plan have the same time zone.
+fn local_time(opens: Timestamp, closes: Option<Timestamp>, zones: &[&str]) -> String {
+    let Some(first) = zones.first().filter(|first| zones.iter().all(|zone| zone == *first)) else {
+        return "-".to_owned();
+    };
+    let Ok(zone) = TimeZoneDatabase::bundled().get(first) else { return "-".to_owned() };
+    let local = |at: Timestamp| at.to_zoned(zone.clone()).strftime("%a %d %b %H:%M %Z").to_string();
+    match closes {
+        Some(closes) => format!("{} to {}", local(opens), local(closes)),
+        None => local(opens),
+    }
+}

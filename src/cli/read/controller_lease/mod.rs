@@ -1,0 +1,49 @@
+//! Tells from the Lease of the controller whether one is running, and with which flags.
+
+mod annotations;
+mod find;
+mod renewal;
+#[cfg(test)]
+mod tests;
+
+use jiff::Timestamp;
+use k8s_openapi::api::coordination::v1::Lease;
+use kube::Client;
+
+use crate::api::Message;
+use crate::cli::args::Global;
+use crate::cli::terminal::layout::Layout;
+use crate::cli::terminal::output;
+use crate::planner::Settings;
+pub use annotations::chat_problem;
+pub use find::read;
+pub use renewal::why_not_running;
+
+/// Warns if no controller seems to run plans.
+pub async fn warn(global: &Global, client: Client) {
+    if let Some(problem) = problem(client).await {
+        output::warn(&Layout::new(global).line(&problem));
+    }
+}
+
+/// Returns why no controller seems to run plans. `None` means that one does, or that Leases may not be listed.
+pub async fn problem(client: Client) -> Option<Message> {
+    problem_of(&read(client).await?)
+}
+
+/// Returns why no controller with these Leases runs plans.
+pub fn problem_of(leases: &[Lease]) -> Option<Message> {
+    if let Some(problem) = why_not_running(leases, Timestamp::now()) {
+        return Some(problem);
+    }
+    if annotations::is_read_only(leases) {
+        return Some("The controller is read-only, so it runs no plan. Install it without readOnly.".into());
+    }
+    None
+}
+
+/// Returns the settings of the controller; `None` if Leases may not be listed.
+pub async fn settings(client: Client) -> Option<Settings> {
+    let leases = read(client).await?;
+    Some(annotations::settings(&leases))
+}

@@ -1,0 +1,12 @@
+//! What the commands read: a cluster from the API server, or files. [`source`] hides the difference.
+
+pub mod controller_lease;
+pub mod folders;
+pub mod gitops;
+pub mod kustomize;
+pub mod lists;
+pub mod live;
+pub mod object_fields;
+pub mod plans;
+pub mod request_errors;
+pub mod source;

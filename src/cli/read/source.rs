@@ -1,0 +1,205 @@
+//! Reads the cluster from the API server or from files.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use anyhow::Context as _;
+use kube::api::{Api, ListParams};
+use kube::core::DeserializeGuard;
+
+use super::folders;
+use super::live::Live;
+use super::{controller_lease, kustomize};
+use crate::api::DrainPlan;
+use crate::cli::args::{Global, Scope};
+use crate::cli::terminal::output::warn;
+use crate::cli::terminal::screen::Spinner;
+use crate::cluster::{self, Cluster, Files, Notes};
+use crate::controller::transport::{devices, intermediaries};
+use crate::planner::Settings;
+
+/// How to create a complete dump.
+pub const DUMP: &str = "dump all objects with kubectl get pods,pdb,deploy,rs,sts,rc,ds,jobs,nodes,namespaces,pv,volumeattachments,svc,crd -A -o \
+     json --show-managed-fields, and the custom resources that own pods";
+
+/// Returns warnings about kinds that the files lack although their objects refer to them. These objects may be deleted, or
+/// may be missing in the dump.
+pub fn missing(cluster: &Cluster) -> Vec<String> {
+    let held: BTreeSet<&str> = cluster.workloads().map(|workload| workload.kind.name()).collect();
+    let owners = cluster.pods().filter_map(|pod| pod.owner.as_deref());
+    let owners = owners.chain(cluster.workloads().filter_map(|workload| workload.owner.as_deref()));
+    let watched = ["ReplicaSet", "Deployment", "StatefulSet", "ReplicationController"];
+    let absent: BTreeSet<&str> = owners
+        .map(|owner| &*owner.kind)
+        .filter(|kind| watched.contains(kind) && !held.contains(kind))
+        .collect();
+    let mut missing: Vec<String> = absent
+        .iter()
+        .map(|kind| format!("the files have pods of {kind}s but no {kind}: these {kind}s count as deleted"))
+        .collect();
+    if cluster.pods().next().is_none() {
+        missing.push("the files have PDBs but no pods: the PDBs count as empty".to_owned());
+    }
+    missing
+}
+
+/// Returns warnings about skipped objects.
+pub fn skipped(notes: &Notes) -> Vec<String> {
+    let more =
+        (notes.more_skipped > 0).then(|| format!("and {} more objects are skipped", notes.more_skipped));
+    notes.skipped.iter().cloned().chain(more).collect()
+}
+
+/// Returns the name of a file for messages, and its text; - is the standard input.
+pub fn read(path: &Path) -> anyhow::Result<(String, String)> {
+    if path == Path::new("-") {
+        let name = "standard input";
+        return Ok((name.to_owned(), cluster::text_of(name, std::io::stdin().lock())?));
+    }
+    let text =
+        if kustomize::is_kustomization(path) { kustomize::render(path)? } else { cluster::read_text(path)? };
+    Ok((path.display().to_string(), text))
+}
+
+/// A source of objects.
+pub enum Source {
+    Live(Box<Live>),
+    Files {
+        cluster: Box<Cluster>,
+        /// The DrainPlans, as JSON.
+        plans: Vec<String>,
+        /// What was skipped or is missing.
+        warnings: Vec<String>,
+        /// The kinds of objects that no command needs.
+        other_kinds: Vec<String>,
+    },
+}
+
+impl Source {
+    /// Connects to the cluster, or reads files that must have pods or budgets.
+    pub async fn open(global: &Global) -> anyhow::Result<Self> {
+        let mut source = Self::open_unchecked(global).await?;
+        if let Self::Files { cluster, warnings, other_kinds, .. } = &mut source {
+            if cluster.pods().next().is_none() && cluster.budgets().next().is_none() {
+                let only = if other_kinds.is_empty() {
+                    String::new()
+                } else {
+                    format!(", only {}", other_kinds.join(", "))
+                };
+                anyhow::bail!("the files have no pods and no PDBs{only}; {DUMP}");
+            }
+            for missing in missing(cluster) {
+                warn(&format!("{missing}; {DUMP}"));
+                warnings.push(missing);
+            }
+        }
+        Ok(source)
+    }
+
+    /// Connects to the cluster, or reads files with any objects.
+    pub async fn open_unchecked(global: &Global) -> anyhow::Result<Self> {
+        if global.from.is_empty() {
+            return Ok(Self::Live(Box::new(Live::connect(global).await?)));
+        }
+        let mut files = Files::default();
+        let mut of_folders = Notes::default();
+        let paths = folders::files(&global.from, &mut of_folders)?;
+        anyhow::ensure!(of_folders.skipped.is_empty(), "{}", skipped(&of_folders).join("; "));
+        if let Some(command) = of_folders.unrendered.first() {
+            anyhow::bail!("the files have a Helm chart: pipe the output of {command} into --from -");
+        }
+        let _spinner = Spinner::start("reading the files");
+        for path in paths {
+            let (name, text) = read(&path)?;
+            files.add_text(&name, &text)?;
+        }
+        let (cluster, notes) = files.finish();
+        let warnings = skipped(&notes);
+        for warning in &warnings {
+            warn(warning);
+        }
+        Ok(Self::Files {
+            cluster: Box::new(cluster),
+            plans: notes.plans,
+            warnings,
+            other_kinds: notes.other_kinds.into_keys().collect(),
+        })
+    }
+
+    /// Returns the selected namespaces. The default is the context's namespace in a cluster, and everything in files.
+    pub fn scope(&self, global: &Global) -> Scope {
+        match (&global.namespace, global.all_namespaces, self) {
+            (Some(namespace), _, _) => Scope::One(namespace.clone()),
+            (None, false, Self::Live(live)) => Scope::One(live.default_namespace().to_owned()),
+            (None, _, _) => Scope::All,
+        }
+    }
+
+    /// Returns the settings of the controller, or their defaults; `None` if they may not be read.
+    pub async fn settings(&self) -> Option<Settings> {
+        match self {
+            Self::Live(live) => controller_lease::settings(live.once()).await,
+            Self::Files { .. } => Some(Settings::default()),
+        }
+    }
+
+    /// Returns the plans, or `None` if they may not be listed. A cluster without the controller has none.
+    pub async fn plans(&self) -> anyhow::Result<Option<Vec<DeserializeGuard<DrainPlan>>>> {
+        let live = match self {
+            Self::Live(live) => live,
+            Self::Files { plans, .. } => {
+                return Ok(Some(
+                    plans.iter().map(|json| serde_json::from_str(json)).collect::<Result<_, _>>()?,
+                ));
+            }
+        };
+        match Api::all(live.reader()).list(&ListParams::default()).await {
+            Ok(plans) => Ok(Some(plans.items)),
+            Err(kube::Error::Api(status)) if status.code == 404 => Ok(Some(Vec::new())),
+            Err(kube::Error::Api(status)) if status.code == 403 => Ok(None),
+            Err(error) => Err(anyhow::Error::new(error).context("cannot list the plans")),
+        }
+    }
+
+    /// Reads a cluster of which only the nodes are needed.
+    pub async fn read_nodes(&self) -> anyhow::Result<Cluster> {
+        match self {
+            Self::Live(live) => live.read_nodes().await,
+            Self::Files { cluster, .. } => Ok(Cluster::clone(cluster)),
+        }
+    }
+
+    /// Reads the objects of the namespaces.
+    pub async fn read(&self, scope: &Scope) -> anyhow::Result<Cluster> {
+        match self {
+            Self::Live(live) => live.read(scope).await,
+            Self::Files { cluster, .. } => Ok(Cluster::clone(cluster)),
+        }
+    }
+}
+
+/// Completes the name of a node that a screen has shown without its domain.
+pub fn whole_name<'a>(cluster: &'a Cluster, name: &'a str) -> &'a str {
+    let domain = cluster.node_domain();
+    cluster.node(name).or_else(|| cluster.node(&format!("{name}{domain}"))).map_or(name, |node| &node.name)
+}
+
+/// Reads a cluster with all that a forecast needs, and its plans.
+pub async fn for_forecast(source: &Source) -> anyhow::Result<(Cluster, Vec<DrainPlan>)> {
+    let mut cluster = source.read(&Scope::All).await?;
+    match source {
+        Source::Live(live) => {
+            live.read_volumes(&mut cluster).await?;
+            cluster.set_devices(devices::read(&live.once()).await);
+            cluster.set_intermediaries(intermediaries::read(&live.once()).await);
+            let listed = Api::<DrainPlan>::all(live.once()).list(&ListParams::default()).await;
+            // Without the controller, there are no other plans.
+            Ok((cluster, listed.map(|list| list.items).unwrap_or_default()))
+        }
+        Source::Files { plans, .. } => {
+            let plans = plans.iter().map(|json| serde_json::from_str(json));
+            let plans = plans.collect::<Result<_, _>>().context("--from has an invalid DrainPlan")?;
+            Ok((cluster, plans))
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! One picture of a plan or a drain: the verdict, the nodes, and the problems. `status` and the live view both draw it.
+
+use console::Style;
+use kube::ResourceExt as _;
+
+use super::plan_problems;
+use super::problems::Pen;
+use super::{node_rows, verdict};
+use crate::api::words::count;
+use crate::api::{Command, DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem, Wording, compose};
+use crate::cli::terminal::layout::Layout;
+
+/// The lines that the nodes keep beside many problems: a header, two rows, the number of the others, and a gap.
+const LEAST_NODES: usize = 5;
+
+/// What a frame shows.
+pub struct Subject<'a> {
+    /// `None` for `drain`.
+    pub plan: Option<&'a DrainPlan>,
+    pub status: &'a DrainPlanStatus,
+    /// Why the status may be out of date.
+    pub doubt: Option<&'a Message>,
+    /// Whether the user has ended the drain.
+    pub is_interrupted: bool,
+}
+
+impl Subject<'_> {
+    pub fn pen<'l>(&self, layout: &'l Layout) -> Pen<'l> {
+        let zone = self.plan.and_then(|plan| plan.spec.time_zone());
+        Pen { layout, wording: Wording::new(zone, layout.now).with_nodes_of(self.status) }
+    }
+
+    /// Returns the picture. Only the steps of the worst problem may exceed the height of the layout.
+    pub fn draw(&self, pen: &Pen<'_>) -> Vec<String> {
+        let layout = pen.layout;
+        let (mut lines, problems) = self.head(pen);
+        let room = layout.height.unwrap_or(usize::MAX).saturating_sub(layout.rows(&lines));
+        let table = |room| match self.status.ended_run() {
+            Some(_) => Vec::new(),
+            None => node_rows::table(pen, self.plan.map(|plan| &plan.spec), self.status, room),
+        };
+        let for_nodes = if table(LEAST_NODES).is_empty() { 0 } else { LEAST_NODES };
+        let problems = self.problems(pen, &problems, room.saturating_sub(for_nodes + 1));
+        let nodes = table(room.saturating_sub(layout.rows(&problems) + 2));
+        for part in [nodes, problems].into_iter().filter(|part| !part.is_empty()) {
+            lines.push(String::new());
+            lines.extend(part);
+        }
+        lines
+    }
+
+    /// Returns the picture for a live view, which cannot redraw what has left the window.
+    pub fn draw_live(&self, layout: &Layout) -> Vec<String> {
+        let mut lines = self.draw(&self.pen(layout));
+        while layout.height.is_some_and(|height| layout.rows(&lines) > height) {
+            lines.pop();
+        }
+        lines
+    }
+
+    /// Returns the verdict with the numbers, and the problems without the summary that the verdict has.
+    pub fn head(&self, pen: &Pen<'_>) -> (Vec<String>, Vec<Problem>) {
+        let mut problems = match self.plan {
+            Some(plan) => plan_problems::of_plan(plan, pen.wording.now),
+            None => self.status.problems().to_vec(),
+        };
+        let worst = problems.first_mut().filter(|first| first.is_error());
+        let is_troubled = worst.is_some() || self.doubt.is_some();
+        let mut title = match (self.plan, self.status.phase) {
+            (Some(plan), _) => verdict::of_plan(plan, self.status, worst.as_deref(), &pen.wording),
+            (None, Some(PlanPhase::Completed)) => "Drained".to_owned(),
+            (None, Some(PlanPhase::Failed)) => "Not drained".to_owned(),
+            (None, _) if self.is_interrupted => "Interrupted".to_owned(),
+            (None, _) => "Draining".to_owned(),
+        };
+        if let Some(worst) = worst.filter(|worst| !worst.summary.is_empty()) {
+            title.extend([": ", &pen.wording.words(&std::mem::take(&mut worst.summary))]);
+        }
+        problems.retain(|problem| !problem.summary.is_empty() || !problem.message.text().is_empty());
+        problems.splice(
+            ..0,
+            self.doubt.map(|why| Problem::error("Outdated", compose!("this view may be old. {}", why))),
+        );
+        let style = if is_troubled { Style::new().red() } else { Style::new().green() };
+        let mut lines = pen.prose("", &style.bold(), &title, usize::MAX);
+        let facts = verdict::facts(self.plan, self.status, is_troubled || self.is_interrupted, &pen.wording);
+        let mut rows: Vec<String> = Vec::new();
+        for fact in facts {
+            match rows.last_mut().filter(|row| row.chars().count() + 3 + fact.len() <= pen.layout.width) {
+                Some(row) => row.extend([" · ", &fact]),
+                None => rows.push(fact),
+            }
+        }
+        lines.extend(rows.iter().flat_map(|row| pen.prose("", &Style::new().dim(), row, usize::MAX)));
+        (lines, problems)
+    }
+
+    /// Fits the problems into so many rows. A shortened list ends with the command for the whole one.
+    pub fn problems(&self, pen: &Pen<'_>, problems: &[Problem], room: usize) -> Vec<String> {
+        let omitted =
+            self.status.problems.as_ref().and_then(|all| usize::try_from(all.omitted).ok()).unwrap_or(0);
+        let whole = pen.fit(problems, room);
+        if whole.is_whole && omitted == 0 {
+            return whole.lines;
+        }
+        let command = match self.plan.filter(|_| !whole.is_whole) {
+            Some(plan) => Command::drainplan(["status", &plan.name_any(), "--all"]),
+            None => Command::drainplan(["explain", "--all"]),
+        };
+        let last_line = |more: usize| {
+            let what = if more == 0 {
+                "· details".to_owned()
+            } else {
+                format!("· {}", count(more, "more problem"))
+            };
+            let command = command.line(&pen.layout.flags).unwrap_or_default();
+            format!("{}: {command}", pen.layout.paint(&Style::new().dim(), &what))
+        };
+        let longest = pen.layout.rows(&[last_line(problems.len() + omitted)]);
+        let mut fitted = pen.fit(problems, room.saturating_sub(longest));
+        fitted.lines.push(last_line(fitted.hidden + omitted));
+        fitted.lines
+    }
+}

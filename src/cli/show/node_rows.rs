@@ -1,0 +1,137 @@
+//! The nodes of a run: one row for each, and one column for each step.
+
+use std::cmp::Reverse;
+
+use console::{Style, truncate_str};
+use jiff::Timestamp;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use unicode_width::UnicodeWidthStr as _;
+
+use super::problems::Pen;
+use crate::api::words::{count, span};
+use crate::api::{DrainPlanSpec, DrainPlanStatus, NodePhase, NodeStatus, Problem, WaitFor, visible_line};
+use crate::cli::terminal::table::padded;
+
+/// The width of the bar of a drain.
+const BAR: usize = 8;
+
+/// Returns at most `room` lines. Nodes with a problem keep their rows longest, and then those in progress.
+pub fn table(
+    pen: &Pen<'_>,
+    spec: Option<&DrainPlanSpec>,
+    status: &DrainPlanStatus,
+    room: usize,
+) -> Vec<String> {
+    let trouble = |node: &NodeStatus| {
+        status.problems().iter().find(|it| it.is_error() && !it.foreseen && it.is_on(&node.name))
+    };
+    // `drain` prints a line for each node that has ended.
+    let is_shown = |node: &&NodeStatus| {
+        if spec.is_some() { node.phase != NodePhase::Pending } else { node.phase.is_in_progress() }
+    };
+    let mut nodes: Vec<&NodeStatus> = status.nodes.iter().filter(is_shown).collect();
+    if nodes.is_empty() || room < 3 {
+        return Vec::new();
+    }
+    let counts = status.node_counts.clone().unwrap_or_default();
+    let [total, pending] = [counts.total, counts.pending].map(|number| usize::try_from(number).unwrap_or(0));
+    nodes.sort_by_cached_key(|node| {
+        (trouble(node).is_none(), node.phase.has_ended(), Reverse(&node.finished_at))
+    });
+    nodes.truncate(if total < room { room - 1 } else { room - 2 });
+    nodes.sort_by_key(|node| (node.started_at.is_none(), &node.started_at, &node.name));
+
+    let work = match spec.map(DrainPlanSpec::wait_for) {
+        Some(WaitFor::Reboot) => "REBOOT",
+        Some(WaitFor::Upgrade) => "UPGRADE",
+        _ => "WORK",
+    };
+    let part = spec.map_or("", DrainPlanSpec::updated_part).to_uppercase();
+    let mut rows =
+        vec![(Style::new().dim(), ["  NODE", "DRAIN", work, "HEALTH", &part, "STAGE"].map(str::to_owned))];
+    rows.extend(nodes.iter().map(|node| row(pen, node, trouble(node))));
+    let mut lines = aligned(pen, &rows);
+    let more = total.saturating_sub(nodes.len());
+    if more > 0 && spec.is_some() {
+        let which = match pending {
+            0 => String::new(),
+            _ if pending == more => ", not started".to_owned(),
+            _ => format!(", {pending} of them not started"),
+        };
+        lines.extend(pen.prose("· ", &Style::new().dim(), &(count(more, "more node") + &which), 1));
+    }
+    lines
+}
+
+fn row(pen: &Pen<'_>, node: &NodeStatus, trouble: Option<&Problem>) -> (Style, [String; 6]) {
+    let (mark, style) = match (node.phase, trouble) {
+        (NodePhase::Failed, _) | (_, Some(_)) => ("✗", Style::new().red()),
+        (NodePhase::Done, None) => ("✓", Style::new().green()),
+        (NodePhase::Draining | NodePhase::Maintenance, None) => ("▸", Style::new()),
+        (NodePhase::Pending | NodePhase::Skipped, None) => ("·", Style::new().dim()),
+    };
+    let end = node.finished_at.as_ref().map_or(pen.wording.now, |at| at.0);
+    let step = |from: Option<&Time>, to: Option<&Time>| match (from, to) {
+        (Some(from), Some(to)) => lasting("✓", from, to.0),
+        (Some(from), None) => lasting(mark, from, end),
+        (None, _) => String::new(),
+    };
+    let mut drain = step(node.started_at.as_ref(), node.drained_at.as_ref());
+    if node.phase == NodePhase::Draining {
+        let (gone, all) = node.pods_gone();
+        drain = format!("{} {gone}/{all} pods", bar(gone, all));
+    }
+    let done_at = node.update.as_ref().and_then(|update| update.done_at.as_ref());
+    let has_work = node.update.is_some() || node.boot_id.is_some();
+    let work_end = done_at.or(node.finished_at.as_ref().filter(|_| node.phase == NodePhase::Done));
+    let work = step(node.drained_at.as_ref().filter(|_| has_work), work_end);
+    let health = match (node.phase, trouble.and_then(|it| it.since.as_ref())) {
+        (NodePhase::Done, Some(since)) => lasting(mark, since, pen.wording.now),
+        (NodePhase::Maintenance, _) => step(done_at, None),
+        _ => done_at.map(|_| mark.to_owned()).unwrap_or_default(),
+    };
+    let version = node.update.as_ref().map(|it| {
+        if it.before == it.after { it.after.clone() } else { format!("{} → {}", it.before, it.after) }
+    });
+    let name = truncate_str(pen.wording.node(&node.name), (pen.layout.width * 3 / 5).max(2), "…");
+    let stage = node.stage.clone().or(node.reason.clone());
+    let cells = [
+        format!("{mark} {name}"),
+        drain,
+        work,
+        health,
+        version.unwrap_or_default(),
+        stage.unwrap_or_default(),
+    ];
+    (style, cells.map(|cell| visible_line(&cell).into_owned()))
+}
+
+fn lasting(mark: &str, from: &Time, to: Timestamp) -> String {
+    format!("{mark} {}", span(to.duration_since(from.0)))
+}
+
+/// Aligns a header and its rows. Empty columns are left out, and so are those that do not fit.
+fn aligned(pen: &Pen<'_>, rows: &[(Style, [String; 6])]) -> Vec<String> {
+    let mut lines = vec![String::new(); rows.len()];
+    let mut used = 0;
+    for column in 0..6 {
+        let cells = rows.iter().filter_map(|(_, cells)| cells.get(column));
+        let width = cells.clone().map(|cell| cell.width()).max().unwrap_or(0);
+        if used + width <= pen.layout.width && cells.clone().skip(1).any(|cell| !cell.is_empty()) {
+            used += width + 2;
+            lines.iter_mut().zip(cells).for_each(|(line, cell)| line.push_str(&padded(cell, width + 2)));
+        }
+    }
+    lines.iter().zip(rows).map(|(line, (style, _))| pen.layout.paint(style, line.trim_end())).collect()
+}
+
+/// Draws a bar. It is full only when everything is done, and empty only when nothing is.
+fn bar(done: i32, total: i32) -> String {
+    let [done, total] = [done, total].map(|number| usize::try_from(number).unwrap_or(0));
+    let filled = match done {
+        0 => 0,
+        _ if done >= total => BAR,
+        _ => (done * BAR / total).max(1),
+    };
+    "█".repeat(filled) + &"░".repeat(BAR - filled)
+}

@@ -1,0 +1,69 @@
+//! `kubectl drainplan status PLAN`: the picture of the live view, and below it the tables that find room.
+
+mod history;
+mod tables;
+
+use kube::ResourceExt as _;
+use serde::Serialize;
+
+use super::frame::Subject;
+use super::plan_problems::is_blocked;
+use super::problems::text_of;
+use crate::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase};
+use crate::cli::args::Global;
+use crate::cli::terminal::layout::Layout;
+use crate::cli::terminal::output::{Exit, Outcome};
+use crate::cli::terminal::table;
+
+/// The report. Scripts read its JSON, so its keys stay.
+#[derive(Debug, Serialize)]
+pub struct StatusReport<'a> {
+    plan: String,
+    status: Option<&'a DrainPlanStatus>,
+}
+
+/// Returns the status of a plan in the format of the output. `context` names the cluster.
+pub fn format(
+    global: &Global,
+    plan: &DrainPlan,
+    doubt: Option<&Message>,
+    layout: &Layout,
+    context: Option<&str>,
+) -> anyhow::Result<Outcome> {
+    let report = StatusReport { plan: plan.name_any(), status: plan.status.as_ref() };
+    let exit = if is_blocked(plan) || doubt.is_some() { Exit::Blocked } else { Exit::Success };
+    let context = context.map(|line| table::fitted(line, layout.width)).unwrap_or_default();
+    Outcome::of(global.output, &report, exit, || text(plan, doubt, layout) + &context)
+}
+
+/// Formats the status as text. `doubt` says why no controller seems to be running.
+pub fn text(plan: &DrainPlan, doubt: Option<&Message>, layout: &Layout) -> String {
+    let none = DrainPlanStatus::default();
+    let status = plan.status.as_ref().unwrap_or(&none);
+    let subject = Subject { plan: Some(plan), status, doubt, is_interrupted: false };
+    let pen = &subject.pen(layout);
+    let mut lines = subject.draw(pen);
+    let shows_all = layout.height.is_none();
+    let mut parts = Vec::new();
+    // Beside an error, nothing else asks for attention.
+    if shows_all || !is_blocked(plan) {
+        parts.extend([tables::checks(pen, plan, status), tables::jobs(pen, status)]);
+        if shows_all || status.phase != Some(PlanPhase::Running) {
+            parts.extend([
+                tables::needs(pen, status),
+                history::last_run(pen, plan, status),
+                history::runs(pen, status),
+            ]);
+        }
+    }
+    if shows_all {
+        parts.extend([history::nodes(pen, status), tables::waiting(pen, status)]);
+    }
+    for part in parts.iter().filter(|part| !part.is_empty()) {
+        let part: Vec<String> = std::iter::once("").chain(part.lines()).map(str::to_owned).collect();
+        if layout.height.is_none_or(|height| layout.rows(&lines) + layout.rows(&part) <= height) {
+            lines.extend(part);
+        }
+    }
+    text_of(&lines)
+}
