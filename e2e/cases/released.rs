@@ -30,6 +30,7 @@ pub fn cases() -> Vec<Case> {
         own!(265, finishes_what_06d7518_stored),
         own!(266, finishes_what_6b9bcee_stored),
         own!(267, finishes_what_feea125_stored),
+        own!(268, finishes_what_564cd01_stored),
     ]
 }
 
@@ -68,13 +69,56 @@ async fn finishes_what_6b9bcee_stored(env: CaseEnv) -> Result<()> {
 
 async fn finishes_what_feea125_stored(env: CaseEnv) -> Result<()> {
     let more = async {
-        tokio::try_join!(finish_standing(&env), finish_operated(&env), finish_watches(&env)).map(drop)
+        let watches = finish_watches(&env, &[("failed-later", "Retry"), ("each-window", "Recovery")]);
+        tokio::try_join!(finish_standing(&env), finish_operated(&env), watches).map(drop)
     };
     finish_with_jobs(&env, "feea125", Box::pin(more)).await
 }
 
-/// The watches go on, and the failures keep their rules.
-async fn finish_watches(env: &CaseEnv) -> Result<()> {
+async fn finishes_what_564cd01_stored(env: CaseEnv) -> Result<()> {
+    let more = async {
+        let failures = [("failed-later", "Recovery"), ("each-window", "Recovery"), ("undone", "Retry")];
+        tokio::try_join!(
+            finish_standing(&env),
+            finish_operated(&env),
+            finish_watches(&env, &failures),
+            finish_losses(&env),
+            finish_paused(&env)
+        )
+        .map(drop)
+    };
+    finish_with_jobs(&env, "564cd01", Box::pin(more)).await
+}
+
+/// The lost nodes stop the plan until a person accepts them. Then its last node gets its turn.
+async fn finish_losses(env: &CaseEnv) -> Result<()> {
+    let plan = PlanRun::watch(env.client(), "losses").await?;
+    plan.change(json!({"timeouts": {"node": "2h"}})).await?;
+    plan.shows("the stop in a new status", TIMEOUT, |status| {
+        status.observed_generation == Some(2)
+            && status.stopped_by.iter().any(|node| node.ends_by == "Acceptance")
+    })
+    .await?;
+    answers(env, "resume losses --accept --yes", 0, &["gone-2", "it was deleted"]).await?;
+    env.node_in_maintenance("losses").await.map(drop)
+}
+
+/// The paused drain has kept its node, and goes on.
+async fn finish_paused(env: &CaseEnv) -> Result<()> {
+    let plan = PlanRun::watch(env.client(), "paused").await?;
+    answers(env, "resume paused", 0, &["plan paused continues"]).await?;
+    plan.shows("the same drain with a new deadline", TIMEOUT, |status| {
+        let node = report(status, "paused").ok();
+        node.and_then(|node| node.maintenance.as_ref()).is_some_and(|node| node.resumed_at.is_some())
+    })
+    .await?;
+    env.installation.testbed.kubectl(&["delete", "pod/paused", "--namespace=default"]).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.node_becomes("paused", false, &[]).await
+}
+
+/// The watches go on, and the failures keep their rules. `failures` has each failed node, with what ends its stop.
+async fn finish_watches(env: &CaseEnv, failures: &[(&str, &str)]) -> Result<()> {
     let testbed = &env.installation.testbed;
     let protected = [format!("{}={},{}", names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT)];
     env.node_becomes("retried", false, &protected).await?;
@@ -84,7 +128,7 @@ async fn finish_watches(env: &CaseEnv) -> Result<()> {
         testbed.kubelet(node, "alive").await?;
         env.node_becomes(node, false, &[]).await?;
     }
-    for (name, end) in [("failed-later", "Retry"), ("each-window", "Recovery")] {
+    for &(name, end) in failures {
         let plan = PlanRun::watch(env.client(), name).await?;
         plan.shows(end, TIMEOUT, |status| status.stopped_by.iter().any(|node| node.ends_by == end)).await?;
         answers(env, &format!("resume {name} --accept --yes"), 0, &["it is uncordoned"]).await?;
@@ -119,7 +163,8 @@ async fn finish_with_jobs(
     let controller = env.installation.controller.with(&["--jobs-namespace", names::JOBS_NAMESPACE])?;
     controller.start().await?;
     stored.retain(|name, _| {
-        !["job", "canary", "checked", "kept-out", "ordered", "stalled", "operated"].contains(&name.as_str())
+        !["job", "canary", "checked", "kept-out", "ordered", "stalled", "operated", "losses", "paused"]
+            .contains(&name.as_str())
     });
     tokio::try_join!(
         finish_plans(env, &stored),
