@@ -12,13 +12,12 @@ DEBUG := $(or $(CARGO_TARGET_DIR),target)/debug
 BUILD := cargo build --locked --workspace --bins --examples
 TEST := cargo test --locked --workspace
 BENCH := cargo bench --locked --workspace
-# The fuzzer and the search need no client.
-SIMULATE := cargo test --locked --package drainplan-simulate --features faults
-FUZZ := $(SIMULATE) --test fuzz
-# Long runs are several times as fast with optimizations. They still notice overflows.
-OPTIMIZED := --release $(foreach crate,model explain planner simulate,--config profile.release.package.drainplan-$(crate).overflow-checks=true)
-LONG_FUZZ := $(FUZZ) $(OPTIMIZED)
-SEARCH := $(SIMULATE) --test search
+FUZZ := $(TEST) --test fuzz
+SEARCH := $(TEST) --test search
+# Long runs are several times as fast with optimizations. They still notice overflows, and they compile only the pure crates.
+OPTIMIZED := cargo test --locked --package drainplan-simulate --features faults --release \
+	$(foreach crate,model explain planner simulate,--config profile.release.package.drainplan-$(crate).overflow-checks=true)
+LONG_FUZZ := $(OPTIMIZED) --test fuzz
 # The one runner of all tests on control planes. Names of tests follow.
 E2E := $(TEST) --test e2e --
 PLANTED_E2E := hack/planted/run $(TEST) --test e2e --features planted --
@@ -35,10 +34,12 @@ help:
 
 check: fmt-check clippy-quick unit ## Checks the format, and runs clippy and the unit tests. For each commit.
 
+# The cases mostly wait for their control planes. The simulations have no clock, so they can use the idle cores meanwhile.
 test: ## Runs the unit tests, a short fuzz run and search, and one case for each capability on the demo's control plane. [PLANES=5]
 	@start=$$(date +%s); $(MAKE) disk-space && programs=$$(e2e/testbed quick-bin) && \
-		PATH="$$PATH:$$programs" $(MAKE) unit fuzz-quick season search-quick && \
-		TESTBED_BIN=$$programs $(MAKE) first-tier && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
+		$(STAGE) "build of the tests" $(TEST) --no-run --lib --test offline --test machine --test fuzz --test search --test e2e && \
+		PATH="$$PATH:$$programs" TESTBED_BIN=$$programs hack/meanwhile '$(MAKE) fuzz-quick season search-quick' $(MAKE) unit first-tier && \
+		echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
 
 test-extended: ## Runs the other cases, the situations, the demo and the tutorial. For a change that touches them. [PLANES=5]
 	@start=$$(date +%s); $(MAKE) disk-space download-check second-tier tutorial-check && echo && echo "make test-extended: all passed in $$(($$(date +%s) - start)) s"
@@ -175,7 +176,7 @@ season: # Runs year for eight weeks, and each incident once.
 
 .PHONY: search search-quick search-planted
 search: # Searches all interleavings of plans, a command, the reboot agent and a person for a broken promise. [DISTURBANCES=2 ONLY=word]
-	@$(STAGE) "search" env DISTURBANCES=$(or $(DISTURBANCES),2) ONLY="$(ONLY)" $(SEARCH) $(OPTIMIZED)
+	@$(STAGE) "search" env DISTURBANCES=$(or $(DISTURBANCES),2) ONLY="$(ONLY)" $(OPTIMIZED) --test search
 
 search-quick: # Runs search with one disturbance.
 	@$(STAGE) "search: one disturbance" env DISTURBANCES=1 ONLY= $(SEARCH)
@@ -265,6 +266,11 @@ agreement: testbed-newest # Compares doctor, preflight and forecast with the end
 
 fidelity: testbed-newest build # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
 	@$(STAGE) "fidelity" $(TEST) --test fidelity -- $(ONLY)
+
+.PHONY: nodes-quick
+nodes-quick: # Runs an install, a reboot and a bad update on real nodes, with programs that are not optimized; needs root. [CLUSTERS=3]
+	@$(STAGE) "static programs" e2e/nodes/quick-programs $(DEBUG)/static
+	@PROGRAMS=$(DEBUG)/static $(MAKE) test-nodes ONLY=--quick
 
 .PHONY: database-packages bench-database bench-kured
 database-packages: # Builds all that test-databases and bench-database install. [PROGRAMS=directory]

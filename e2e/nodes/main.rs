@@ -74,6 +74,13 @@ const CASES: &[Case] = cases![
     isolation::the_cluster_reaches_nothing_outside,
 ];
 
+/// The cases of `make nodes-quick`: the install, one reboot, and one bad update.
+const QUICK: &[Case] = cases![
+    reboots::replaces_kured,
+    installation::installs_drains_upgrades_and_removes,
+    reboots::a_crashing_daemon_set_stops_the_plan_at_one_node,
+];
+
 /// The cases of `make test-nodes ONLY=--slow`. They wait for the real minutes of a recovery.
 const SLOW: &[Case] = cases![watch::a_stuck_rollout_reaches_one_more_node_and_its_stop_ends_by_itself];
 
@@ -135,6 +142,7 @@ fn main() -> Result<ExitCode> {
             run_on_kubeadm(&std::env::args().nth(2).unwrap_or_default()).map(|()| ExitCode::SUCCESS)
         }
         Some("--all-kubeadm") => run_all_kubeadm(&std::env::args().nth(2).unwrap_or_default()),
+        Some("--quick") => Ok(run_all(QUICK, after_flag()).exit_code()),
         Some("--slow") => Ok(run_all(SLOW, after_flag()).exit_code()),
         Some("--databases") => Ok(run_all(WITH_DATABASES, after_flag()).exit_code()),
         Some("--bench-kured") => Ok(run_all(RACE, after_flag()).exit_code()),
