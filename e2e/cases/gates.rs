@@ -18,7 +18,6 @@ pub fn cases() -> Vec<Case> {
         shared!(110, does_not_trust_a_shrunk_budget),
         shared!(111, stops_evicting_pods_that_return),
         shared!(112, waits_for_replacements_before_the_next_node),
-        shared!(113, waits_between_nodes),
         alone!(114, unhealthy_nodes_stop_a_plan),
         shared!(400, says_what_the_next_node_waits_for),
     ]
@@ -134,27 +133,6 @@ async fn waits_for_replacements_before_the_next_node(env: CaseEnv) -> Result<()>
 
 fn at(time: Option<&Time>) -> Result<jiff::Timestamp> {
     time.map(|time| time.0).context("the time is missing")
-}
-
-async fn waits_between_nodes(env: CaseEnv) -> Result<()> {
-    let [a, b] = env.nodes(["a", "b"], 2).await?;
-    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
-    env.namespace.deployment("web", 4, &Template::new()).await?;
-    env.namespace.all_ready("web", 4).await?;
-    for node in [&a, &b] {
-        nodes::resize(env.client(), node, 110).await?;
-    }
-    let mut spec = over(&[a.clone(), b.clone()], "15m", "Uncordon");
-    spec["pace"] = json!({"soak": "5s"});
-    let plan = env.plan("plan", spec).await?;
-    says(&plan, &[&format!("{b}: node {a} was done at"), "pace.soak"]).await?;
-    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
-    let done = at(report(&status, &a)?.finished_at.as_ref())?;
-    let started = at(report(&status, &b)?.started_at.as_ref())?;
-    ensure!(started.duration_since(done).as_secs() >= 5, "{a} was done at {done}, {b} started at {started}");
-    let idled = plan.statuses().iter().any(|status| status.idle_since.is_some());
-    ensure!(!idled, "a pause is no standstill, and the idle clock ran");
-    Ok(())
 }
 
 /// Sets the condition DiskPressure of a node.

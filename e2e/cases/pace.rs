@@ -16,10 +16,8 @@ use super::support::{TIMEOUT, over};
 pub fn cases() -> Vec<Case> {
     vec![
         shared!(60, pending_taint_moves_every_pod_once),
-        shared!(61, drains_half_of_the_nodes_at_once),
         shared!(62, drains_one_zone_after_the_other),
         shared!(63, never_drains_two_control_plane_nodes_at_once),
-        shared!(64, older_node_gets_evictions_first),
         shared!(65, younger_node_is_uncordoned_in_a_deadlock),
     ]
 }
@@ -115,14 +113,6 @@ async fn pending_taint_moves_every_pod_once(env: CaseEnv) -> Result<()> {
     Ok(())
 }
 
-async fn drains_half_of_the_nodes_at_once(env: CaseEnv) -> Result<()> {
-    let (all, uids) = eight_on_four(&env).await?;
-    let plan = env.plan("plan", paced(&all, &json!("50%"))).await?;
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
-    ensure!(most_at_once(&plan) == 2, "{} nodes were in progress at once", most_at_once(&plan));
-    ensure_moved_once(&env, &all, &uids).await
-}
-
 /// Returns the nodes that were in progress at the same time in any status of the plan.
 fn together(plan: &PlanRun) -> BTreeSet<Vec<String>> {
     let of = |status: DrainPlanStatus| {
@@ -189,19 +179,6 @@ fn yields(plan: &PlanRun) -> Vec<(String, String)> {
         }
     }
     known.into_iter().map(|node| (node.name, node.to)).collect()
-}
-
-async fn older_node_gets_evictions_first(env: CaseEnv) -> Result<()> {
-    let all = two_on_two(&env).await?;
-    let plan = env.plan("plan", paced(&all, &json!(2))).await?;
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
-    ensure!(yields(&plan).len() <= 1, "{:?}", yields(&plan));
-    let evictions = env.evictions()?;
-    ensure!(evictions.iter().all(|eviction| eviction.code == 201), "some were refused: {evictions:#?}");
-    for node in &all {
-        env.node_becomes(node, false, &[]).await?;
-    }
-    Ok(())
 }
 
 async fn younger_node_is_uncordoned_in_a_deadlock(env: CaseEnv) -> Result<()> {

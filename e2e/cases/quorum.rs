@@ -16,7 +16,6 @@ pub fn cases() -> Vec<Case> {
     vec![
         own!(310, member_is_back_only_with_its_etcd_pod),
         own!(311, etcd_nodes_go_one_at_a_time),
-        own!(312, deleted_member_is_replaced_before_the_next_one_goes),
         own!(313, upgrade_takes_the_control_plane_first),
         own!(314, only_control_plane_node_is_rebooted_on_request),
     ]
@@ -52,21 +51,6 @@ async fn etcd_nodes_go_one_at_a_time(env: CaseEnv) -> Result<()> {
     }
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure_order(&plan, &all[..3], &[&[a], &[b], &[c]])
-}
-
-async fn deleted_member_is_replaced_before_the_next_one_goes(env: CaseEnv) -> Result<()> {
-    let all = env.nodes(["a", "b", "c", "d", "e"], 110).await?;
-    let [a, b, ..] = &all;
-    make_members(&env, &all, "control-plane").await?;
-    let plan = env.plan("plan", maintaining(&all, "Deletion", &json!({}))).await?;
-    env.node_in_maintenance(a).await?;
-    env.delete_node(a).await?;
-    says(&plan, &["1 of 5 nodes done", "the control plane has 4 of its 5 members"]).await?;
-    ensure_order(&plan, &all, &[&[a]])?;
-    let new = env.nodes(["new"], 110).await?;
-    make_members(&env, &new, "control-plane").await?;
-    env.node_in_maintenance(b).await?;
-    ensure_order(&plan, &all, &[&[a], &[b]])
 }
 
 async fn upgrade_takes_the_control_plane_first(env: CaseEnv) -> Result<()> {

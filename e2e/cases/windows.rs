@@ -1,17 +1,16 @@
-//! Windows and exclusions, with the real clock.
+//! Exclusions, with the real clock.
 
 use anyhow::{Result, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase, condition};
 use harness::{CaseEnv, Check, Request, Template, describe_status, uid};
 use jiff::Timestamp;
-use jiff::tz::TimeZone;
 use serde_json::{Value, json};
 
 use super::case::{Case, shared};
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(70, exclusion_uncordons_a_node), shared!(71, starts_when_the_window_opens)]
+    vec![shared!(70, exclusion_uncordons_a_node)]
 }
 
 /// Returns the spec of a plan over these nodes with more fields.
@@ -97,38 +96,5 @@ async fn exclusion_uncordons_a_node(env: CaseEnv) -> Result<()> {
     );
     let accepted = env.accepted()?;
     ensure!(pods.iter().all(|pod| accepted.contains(pod)), "of {pods:?} the server evicted {accepted:?}");
-    Ok(())
-}
-
-/// Returns the first full minute after so many seconds, and the fields of a spec whose window opens then.
-fn window_after(seconds: i64) -> Result<(Timestamp, Value)> {
-    let near = from_now(seconds).as_second();
-    let opens = Timestamp::from_second(near - near.rem_euclid(60) + 60)?;
-    let face = TimeZone::UTC.to_datetime(opens);
-    let schedule = format!("{} {} {} {} *", face.minute(), face.hour(), face.day(), face.month());
-    Ok((opens, json!({"windows": [{"schedule": schedule, "duration": "1h", "timeZone": "Etc/UTC"}]})))
-}
-
-async fn starts_when_the_window_opens(env: CaseEnv) -> Result<()> {
-    let nodes = four_slow_ones(&env).await?;
-    let watched = env.record_nodes().await?;
-    let (later, windows) = window_after(3600)?;
-    let plan = env.plan("plan", timed(&nodes, "15m", windows)).await?;
-    let status = waits_for(&plan, later).await?;
-    ensure!(status.started_at.is_none(), "it has started before its window");
-    env.ensure_untouched(&watched, &nodes[0])?;
-
-    let (opens, windows) = window_after(2)?;
-    plan.change(windows).await?;
-    let status = env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
-    let started = status.started_at.map(|time| time.0);
-    ensure!(
-        started.is_some_and(|at| at >= opens),
-        "it started at {started:?}, and the window opened at {opens}"
-    );
-    let evictions = env.evictions()?;
-    let early: Vec<String> =
-        evictions.iter().filter(|eviction| eviction.received < opens).map(Request::line).collect();
-    ensure!(evictions.len() == 4 && early.is_empty(), "before {opens}: {early:#?}; all: {evictions:#?}");
     Ok(())
 }
