@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition};
-use harness::{CaseEnv, Check, Request, Template, allowed, node_of, nodes, uid};
+use harness::{CaseEnv, Check, Request, Template, allowed, node_of, uid};
 use k8s_openapi::api::apps::v1::ReplicaSet;
 use k8s_openapi::api::core::v1::{Node, ResourceQuota};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};

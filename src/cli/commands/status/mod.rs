@@ -15,7 +15,7 @@ use crate::cli::terminal::output::{Outcome, warn};
 
 pub async fn run(global: &Global, arguments: &Status) -> anyhow::Result<Outcome> {
     match &arguments.plan {
-        Some(name) => of_plan(global, name, arguments).await,
+        Some(name) => Box::pin(of_plan(global, name, arguments)).await,
         None => overview::run(global).await,
     }
 }
