@@ -5,7 +5,7 @@ pub mod drain;
 mod go_flags;
 mod help;
 pub mod label_selector;
-pub mod new_plan;
+pub mod plan_flags;
 pub mod timeout;
 
 use std::ffi::OsString;
@@ -20,7 +20,7 @@ use connection::Connection;
 use drain::{Drain, node_limit};
 use go_flags::with_dashes;
 use label_selector::PodLabels;
-use new_plan::{Create, Reboot, Retry, SpecFlags};
+use plan_flags::{Create, Reboot, Retry, SpecFlags};
 
 /// Drain Kubernetes nodes, and see which PodDisruptionBudget (PDB) blocks which pod.
 #[derive(Debug, Parser)]

@@ -7,7 +7,7 @@ use kube::{Api, ResourceExt as _};
 use crate::api::{DrainPlan, WaitFor};
 use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
-use crate::cli::args::new_plan::Create;
+use crate::cli::args::plan_flags::Create;
 use crate::cli::read::live::Live;
 use crate::cli::steps::new_plan::{manifest, selected, send};
 use crate::cli::terminal::output::{Outcome, say, warn};

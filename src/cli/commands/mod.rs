@@ -1,4 +1,5 @@
-//! One module for each command, with its name. No command imports another.
+//! One module for each command, with its name. `man` is in `completion`, and `crd` needs none.
+//! No command imports another.
 
 pub mod budgets;
 pub mod clean_nodes;

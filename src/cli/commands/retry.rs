@@ -12,7 +12,7 @@ use crate::api::names::{IF_REQUIRED, LEFT_CORDONED, MAINTENANCE};
 use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, PlanPhase, StopEnd, Wording};
 use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
-use crate::cli::args::new_plan::{Retry, at_any_time, one_run};
+use crate::cli::args::plan_flags::{Retry, at_any_time, one_run};
 use crate::cli::read::live::Live;
 use crate::cli::read::plans::{self, excluded_until};
 use crate::cli::steps::change_plan;

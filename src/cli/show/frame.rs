@@ -5,7 +5,7 @@ use kube::ResourceExt as _;
 
 use super::plan_problems;
 use super::problems::Pen;
-use super::{node_rows, verdict};
+use super::{headline, node_rows};
 use crate::api::words::count;
 use crate::api::{Command, DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem, Wording, compose};
 use crate::cli::terminal::layout::Layout;
@@ -67,7 +67,7 @@ impl Subject<'_> {
         let worst = problems.first_mut().filter(|first| first.is_error());
         let is_troubled = worst.is_some() || self.doubt.is_some();
         let mut title = match (self.plan, self.status.phase) {
-            (Some(plan), _) => verdict::of_plan(plan, self.status, worst.as_deref(), &pen.wording),
+            (Some(plan), _) => headline::of_plan(plan, self.status, worst.as_deref(), &pen.wording),
             (None, Some(PlanPhase::Completed)) => "Drained".to_owned(),
             (None, Some(PlanPhase::Failed)) => "Not drained".to_owned(),
             (None, _) if self.is_interrupted => "Interrupted".to_owned(),
@@ -83,7 +83,7 @@ impl Subject<'_> {
         );
         let style = if is_troubled { Style::new().red() } else { Style::new().green() };
         let mut lines = pen.prose("", &style.bold(), &title, usize::MAX);
-        let facts = verdict::facts(self.plan, self.status, is_troubled || self.is_interrupted, &pen.wording);
+        let facts = headline::facts(self.plan, self.status, is_troubled || self.is_interrupted, &pen.wording);
         let mut rows: Vec<String> = Vec::new();
         for fact in facts {
             match rows.last_mut().filter(|row| row.chars().count() + 3 + fact.len() <= pen.layout.width) {

@@ -3,10 +3,10 @@
 pub mod explain_report;
 pub mod explain_table;
 pub mod frame;
+pub mod headline;
 pub mod node_rows;
 pub mod plan_problems;
 pub mod plan_status;
 pub mod plan_summary;
 pub mod problem_lines;
 pub mod problems;
-pub mod verdict;

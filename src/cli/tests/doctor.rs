@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::NOW;
 use crate::api::Finding;
-use crate::cli::commands::doctor::{manifests, pauses, repairs};
+use crate::cli::commands::doctor::{manifests, pre_stop, repairs};
 use crate::cli::read::object_fields;
 use crate::cluster::{Manifest, Notes};
 
@@ -160,8 +160,8 @@ fn remarks_on_pods_behind_a_service_that_stop_at_once() {
         objects.map(|object| Manifest { object, file: "web.yaml".to_owned(), document: 1 }).to_vec();
     object_fields::set_namespace(&mut manifests, "shop");
     let manifests: Vec<&Manifest> = manifests.iter().collect();
-    let services = pauses::services(&manifests);
-    let remarks = pauses::remarks(&manifests::cluster(&manifests, &mut Notes::default()), &services);
+    let services = pre_stop::services(&manifests);
+    let remarks = pre_stop::remarks(&manifests::cluster(&manifests, &mut Notes::default()), &services);
     let web = json!({"namespace": "shop", "kind": "Deployment", "name": "web", "remark": "NoPreStopPause", "services": ["front", "web"]});
     assert_eq!(json!(remarks), json!([web]));
 }

@@ -3,7 +3,7 @@
 mod doctor;
 mod forecast;
 mod help;
-mod long;
+mod long_names;
 mod screens;
 
 use std::collections::BTreeMap;

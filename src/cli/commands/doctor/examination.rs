@@ -8,8 +8,8 @@ use kube::Api;
 use kube::api::ListParams;
 
 use super::manifests::{self, Budgets};
-use super::pauses::Unpaused;
-use super::present::Present;
+use super::pre_stop::Unpaused;
+use super::present_blockers::Present;
 use super::repairs::{self, Diagnosis};
 use super::report::DoctorReport;
 use crate::cli::args::{Global, Scope};

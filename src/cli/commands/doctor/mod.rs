@@ -1,15 +1,15 @@
 //! `kubectl drainplan doctor`: which budgets will block the next drain, and how to correct them.
 
+mod await_status;
 mod backup;
-mod computed;
 mod environments;
 mod examination;
 mod fix;
 mod inputs;
 pub mod manifests;
 pub mod offline;
-pub mod pauses;
-mod present;
+pub mod pre_stop;
+mod present_blockers;
 pub mod repairs;
 mod report;
 mod variables;
@@ -51,7 +51,7 @@ async fn examine_and_fix(global: &Global, arguments: &Doctor, live: &Live) -> an
     {
         check_namespace(&cluster, namespace, arguments)?;
     }
-    let remarks = pauses::of_live(live, &scope, &cluster).await?;
+    let remarks = pre_stop::of_live(live, &scope, &cluster).await?;
 
     let fix = Fix::of(&before);
     if !arguments.fix || fix.is_empty() {
@@ -66,7 +66,7 @@ async fn examine_and_fix(global: &Global, arguments: &Doctor, live: &Live) -> an
     }
     fix.apply(global, live).await?;
 
-    let cluster = computed::read_cluster(live, &scope, &fix).await?;
+    let cluster = await_status::read_cluster(live, &scope, &fix).await?;
     let after = Examination::of(live, &scope, &cluster).await?;
     let fixed = before.fixed_in(&after);
     after.report(global, &cluster, remarks).with_fixed(&fixed).outcome(global.output, arguments.strict)

@@ -10,8 +10,8 @@ use serde_json::json;
 use super::environments::{self, Environment};
 use super::inputs::Inputs;
 use super::manifests::{self, Budgets, WorkloadName};
-use super::pauses;
-use super::present::{Present, Statement};
+use super::pre_stop;
+use super::present_blockers::{Present, Statement};
 use super::repairs::{self, Diagnosis};
 use super::report::DoctorReport;
 use crate::api::{Finding, Reason, shell_word};
@@ -91,7 +91,7 @@ fn check(
         files.retain(|key, _| is_selected(&key.namespace));
         let mut budgets = manifests::budgets(&manifests);
         budgets.retain(|key, _| files.contains_key(key));
-        let mut services = pauses::services(&manifests);
+        let mut services = pre_stop::services(&manifests);
         services.retain(|service| service.metadata.namespace.as_deref().is_some_and(is_selected));
         let cluster = manifests::cluster(&manifests, notes);
         let (mut found, mut present) = examine(&cluster, &budgets, now);
@@ -115,7 +115,7 @@ fn check(
                 cluster.budget(key).filter(has_no_pods).filter(|of| has_status(of)).map(|_| key.clone()),
             );
         }
-        report.add(&found, present, pauses::remarks(&cluster, &services), &files);
+        report.add(&found, present, pre_stop::remarks(&cluster, &services), &files);
     }
     if report.has_findings() && manifests.iter().any(|manifest| manifests::scaled(&manifest.object).is_some())
     {

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::pauses::Unpaused;
-use super::present::{Present, Statement};
+use super::pre_stop::Unpaused;
+use super::present_blockers::{Present, Statement};
 use super::repairs::Diagnosis;
 pub use crate::api::words::count;
 use crate::api::{ClusterFlags, Remedy, kubectl_object, shell_word, visible_line};

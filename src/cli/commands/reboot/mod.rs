@@ -11,7 +11,7 @@ use crate::api::words::{count, list};
 use crate::api::{DrainPlan, JobStep};
 use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
-use crate::cli::args::new_plan::Reboot;
+use crate::cli::args::plan_flags::Reboot;
 use crate::cli::read::controller_lease;
 use crate::cli::read::live::Live;
 use crate::cli::read::plans::get_as_written;

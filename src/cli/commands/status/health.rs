@@ -10,7 +10,7 @@ use crate::cli::read::controller_lease;
 use crate::cli::read::source::Source;
 use crate::cli::show::frame::Subject;
 use crate::cli::show::problems::{Pen, text_of};
-use crate::cli::show::{plan_problems, verdict};
+use crate::cli::show::{headline, plan_problems};
 use crate::cli::terminal::layout::Layout;
 
 /// How many plans the text shows, and how many lines of problems: for the worst plan, and for each other one.
@@ -176,7 +176,7 @@ impl PlanHealth {
             state,
             // A plan that has failed for good is history. The nodes that it has left cordoned are listed by themselves.
             needs_attention: !plan.has_ended() && plan_problems::is_blocked(plan),
-            next_window: verdict::next_window(plan, now),
+            next_window: headline::next_window(plan, now),
             expected_end: plan.status.as_ref().and_then(|status| Some(status.expected_end.as_ref()?.0)),
             messages: problems.iter().map(|problem| problem.to_message().whole()).collect(),
             remedy: problems

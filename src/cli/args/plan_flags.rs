@@ -1,4 +1,4 @@
-//! The flags that describe a plan.
+//! The flags of `create`, `reboot` and `retry`, which describe a plan.
 
 use std::str::FromStr;
 
