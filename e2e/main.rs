@@ -17,6 +17,7 @@ use harness::schedule::Need;
 use runner::Test;
 
 fn main() -> Result<ExitCode> {
+    harness::enter_repository()?;
     let mut tests = cases::tests()?;
     tests.extend(situations::tests()?);
     // These three create their control planes themselves.

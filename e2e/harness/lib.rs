@@ -52,7 +52,7 @@ pub use nodes::{boot_id, cordoned, drainplan_conditions, drainplan_keys};
 pub use objects::{
     Template, allowed, describe_pods, is_ready, node_of, owned_by, ready_pods, terminating, uid,
 };
-pub use paths::{build_programs, in_repository, program};
+pub use paths::{build_programs, enter_repository, in_repository, program};
 pub use plan::{PlanRun, describe_status};
 pub use proxy::{ConnectProxy, FaultyProxy};
 pub use record::{Check, Record, Recorder, TIMEOUT};

@@ -11,6 +11,11 @@ pub fn in_repository(file: &str) -> PathBuf {
     e2e.parent().unwrap_or(e2e).join(file)
 }
 
+/// Makes the repository the working directory, so that the paths of make and its user hold. Cargo starts a test in `e2e/`.
+pub fn enter_repository() -> Result<()> {
+    std::env::set_current_dir(in_repository("")).context("cannot enter the repository")
+}
+
 /// Returns the path of a program of this build. [`build_programs`] makes sure that it is up to date.
 pub fn program(name: &str) -> Result<PathBuf> {
     Ok(build_directory()?.join(name))

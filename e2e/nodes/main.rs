@@ -127,6 +127,7 @@ const SMALL: &[Case] = cases![
 ];
 
 fn main() -> Result<ExitCode> {
+    harness::enter_repository()?;
     if let [_, inside, name] = &std::env::args().collect::<Vec<_>>()[..]
         && inside == INSIDE
     {

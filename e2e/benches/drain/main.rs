@@ -36,7 +36,7 @@ struct Arguments {
 }
 
 fn main() -> ExitCode {
-    let done = arguments().and_then(|arguments| {
+    let done = harness::enter_repository().and_then(|()| arguments()).and_then(|arguments| {
         let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
         runtime.block_on(unless_interrupted(run(&arguments)))
     });
