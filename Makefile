@@ -61,7 +61,7 @@ test-machine: ## Reboots a Debian guest in QEMU with the chart and the reboot co
 	@$(STAGE) "QEMU and the guest" e2e/machine/testbed build
 	@$(STAGE) "image and chart" env HELM="$$(e2e/machine/testbed bin)/helm" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
 	@$(STAGE) "cases on a real machine" $(TEST) --test nodes \
-		--config 'target."cfg(unix)".runner = ["e2e/machine/testbed", "run", "$(or $(CARGO_TARGET_DIR),target)/machine"]' -- --machine $(ONLY)
+		--config 'target."cfg(unix)".runner = ["e2e/machine/testbed", "run", "$(abspath $(or $(CARGO_TARGET_DIR),target))/machine"]' -- --machine $(ONLY)
 
 test-neighbours: testbed build ## Runs drainplan beside the real Argo CD, Flux, Karpenter, k9s and Rook; needs micromamba. [ONLY="argocd flux karpenter k9s rook"]
 	@$(STAGE) "real neighbours" e2e/neighbours/run $(DEBUG) $(ONLY)

@@ -65,6 +65,7 @@ fn main() -> ExitCode {
 }
 
 async fn run() -> Result<()> {
+    harness::enter_repository()?;
     let (mut controller, mut minutes, mut pods, mut sizes) = (PathBuf::new(), 0, None, Vec::new());
     let mut only = Vec::new();
     let mut words = std::env::args().skip(1);
