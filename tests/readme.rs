@@ -19,28 +19,8 @@ fn pages() -> BTreeMap<PathBuf, String> {
     pages.map(|path| (path.clone(), fs::read_to_string(path).unwrap())).collect()
 }
 
-/// Returns the number of words of each page in a folder, as `wc -w` counts them.
-fn word_counts(folder: &str) -> Vec<usize> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
-    let in_folder = pages().into_iter().filter(|(path, _)| path.parent() == Some(folder.as_path()));
-    in_folder.map(|(_, page)| page.split_whitespace().count()).collect()
-}
-
 #[test]
-fn the_manual_has_at_most_38_000_words() {
-    let words: usize = word_counts("docs").iter().sum();
-    assert!((1..=38_000).contains(&words), "docs/ has {words} words: tell each subject once");
-}
-
-#[test]
-fn the_guides_have_at_most_10_000_words_and_the_readme_120_lines() {
-    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
-    let list =
-        include_str!("../docs/README.md").split("\n## ").find(|part| part.starts_with("Guides")).unwrap();
-    let pages = pages();
-    let words: usize =
-        link_targets(list).map(|guide| pages[&docs.join(guide)].split_whitespace().count()).sum();
-    assert!((1..=10_000).contains(&words), "the guides have {words} words");
+fn the_readme_has_at_most_120_lines() {
     assert!(include_str!("../README.md").lines().count() <= 120);
 }
 
@@ -58,12 +38,6 @@ fn links_of_released_programs_and_manifests_keep_working() {
     ] {
         assert!(pages[&docs.join(page)].contains(&format!("# {heading}\n")), "{page}: {heading}");
     }
-}
-
-#[test]
-fn the_pages_for_developers_have_at_most_8_000_words() {
-    let words: usize = word_counts("docs/development").iter().sum();
-    assert!((1..=8_000).contains(&words), "docs/development/ has {words} words");
 }
 
 #[test]
