@@ -1,4 +1,4 @@
-//! The structure inside each crate, which the compiler does not check: folders import only what the tables in
+//! The structure of the crates, where the compiler does not check it: folders import only what the tables in
 //! `docs/development/architecture.md` allow, and no files import each other in a circle.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test says so by failing")]
@@ -94,8 +94,27 @@ fn imports_in(directory: &str) -> Vec<FolderImport> {
     read_crate(&library, sources(&library)).between_folders_of(&module)
 }
 
+/// Returns the folders at the top of all crates.
+fn top_folders() -> BTreeSet<String> {
+    let tops = tables().into_iter().filter(|(directory, _)| directory.ends_with("src"));
+    tops.flat_map(|(_, folders)| folders.into_keys()).collect()
+}
+
+/// Returns all paths and names in a source file.
+fn paths(text: &str) -> Vec<Vec<String>> {
+    Source::read(Path::new("lib.rs"), text).unwrap().paths
+}
+
+/// Returns the first module in each path that begins at the top of one of our crates, or above the file.
+fn modules_named(text: &str) -> BTreeSet<String> {
+    let is_ours = |start: &String| start == "crate" || start == "super" || start.starts_with("drainplan");
+    let paths = paths(text).into_iter().filter(|path| path.first().is_some_and(is_ours));
+    paths.filter_map(|path| path.into_iter().find(|segment| !is_ours(segment))).collect()
+}
+
 #[test]
 fn every_folder_is_in_a_table() {
+    let tops = top_folders();
     for (directory, folders) in tables() {
         let there: BTreeSet<String> = fs::read_dir(root().join(&directory))
             .unwrap()
@@ -108,7 +127,8 @@ fn every_folder_is_in_a_table() {
             "folders in {directory}/ (left), folders in docs/development/architecture.md (right)"
         );
         for (name, may_import) in &folders {
-            assert!(may_import.is_subset(&listed), "{name} may import a folder that is not in {directory}/");
+            let unknown = may_import.difference(&listed).find(|import| !tops.contains(*import));
+            assert_eq!(unknown, None, "{name} may import a folder that is in no table");
         }
     }
 }
@@ -140,6 +160,55 @@ fn folders_import_what_their_table_allows() {
         wrong.extend(forbidden.map(|import| format!("{} imports {}", import.file, import.to)));
     }
     assert!(wrong.is_empty(), "see the tables in docs/development/architecture.md:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn folders_import_from_other_crates_what_their_table_allows() {
+    let (tops, mut wrong) = (top_folders(), Vec::new());
+    for (directory, folders) in tables().iter().filter(|(directory, _)| directory.ends_with("src")) {
+        for (name, may_import) in folders {
+            for file in sources(&root().join(directory).join(name)) {
+                let mut named = modules_named(&fs::read_to_string(&file).unwrap());
+                named.retain(|module| tops.contains(module) && !folders.contains_key(module));
+                wrong.extend(
+                    named.difference(may_import).map(|to| format!("{} imports {to}", file.display())),
+                );
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "see the tables in docs/development/architecture.md:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn imports_from_other_crates_are_found_in_every_notation() {
+    for text in [
+        "use crate::simulate::World;",
+        "use crate::{simulate::{self, World}};",
+        "pub(crate) use super::super::simulate as world;",
+        "use drainplan_simulate::simulate::World;",
+        "fn f() { drainplan::simulate::run(); }",
+    ] {
+        assert_eq!(Vec::from_iter(modules_named(text)), ["simulate"], "{text}");
+    }
+    assert!(modules_named("// crate::simulate\nconst S: &str = \"crate::simulate\";").is_empty());
+}
+
+/// Clippy has no lint for this. The client's modules exist in a pure crate while the controller is built too.
+#[test]
+fn the_pure_crates_use_no_async_and_no_module_of_the_client() {
+    let is_impure = |path: &Vec<String>| match path.as_slice() {
+        [word] => word == "async" || word == "await",
+        [first, second, ..] => {
+            first == "kube"
+                && ["api", "client", "config", "Config", "runtime", "*"].contains(&second.as_str())
+        }
+        [] => false,
+    };
+    let uses_it = |text: &str| paths(text).iter().any(is_impure);
+    assert!(uses_it("async fn f() {}") && uses_it("use kube::{Resource, runtime::watcher};"));
+    let mut files = sources(&root().join("crates"));
+    files.retain(|file| uses_it(&fs::read_to_string(file).unwrap()));
+    assert!(files.is_empty(), "return a request to the controller instead: {files:?}");
 }
 
 #[test]
