@@ -5,16 +5,14 @@ use std::collections::BTreeSet;
 use super::drain_sign::REMOVAL_TAINTS;
 use super::{Node, Pod, PodPhase, Text};
 
-/// Labels of nodes in a group that an autoscaler usually grows.
-const GROUPS: [&str; 4] = [
-    "karpenter.sh/nodepool",
-    "eks.amazonaws.com/nodegroup",
-    "cloud.google.com/gke-nodepool",
-    "kubernetes.azure.com/agentpool",
-];
+/// Labels of nodes whose autoscaler may run outside of the cluster. A node group of EKS grows only by one that has a pod.
+const GROUPS: [&str; 3] =
+    ["karpenter.sh/nodepool", "cloud.google.com/gke-nodepool", "kubernetes.azure.com/agentpool"];
 const OTHER_TAINTS: [&str; 2] = ["DeletionCandidateOfClusterAutoscaler", "karpenter.sh/unregistered"];
 /// The labels in which the charts and the example manifests name their program.
 const NAME_LABELS: [&str; 3] = ["app.kubernetes.io/name", "app", "k8s-app"];
+/// The priority of the class `system-cluster-critical`.
+const SYSTEM_CRITICAL: i32 = 2_000_000_000;
 
 /// The objects that show an autoscaler.
 #[derive(Debug, Default, Clone)]
@@ -52,9 +50,15 @@ impl NodeAutoscalers {
     }
 }
 
-/// The chart of cluster-autoscaler puts the name of the cloud before its own.
+/// Any tenant can give a pod such a label, so it also needs a namespace or a priority that only an administrator gives.
 fn is_autoscaler(pod: &Pod) -> bool {
+    // The chart of cluster-autoscaler puts the name of the cloud before its own.
+    let is_name = |name: &str| name == "karpenter" || name.ends_with("cluster-autoscaler");
     let mut names = NAME_LABELS.iter().filter_map(|label| pod.labels.get(label));
-    pod.phase == PodPhase::Running
-        && names.any(|name| &**name == "karpenter" || name.ends_with("cluster-autoscaler"))
+    let is_of_cluster = || {
+        &*pod.namespace == "kube-system"
+            || ["karpenter", "autoscal"].iter().any(|part| pod.namespace.contains(part))
+            || pod.priority() >= SYSTEM_CRITICAL
+    };
+    pod.phase == PodPhase::Running && names.any(|name| is_name(name)) && is_of_cluster()
 }

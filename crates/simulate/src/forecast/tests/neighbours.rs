@@ -15,13 +15,16 @@ fn impact(forecast: &Forecast, reason: &str) -> Vec<String> {
 #[test]
 fn full_nodes_depend_on_an_autoscaler_if_one_is_known() {
     let labelled = |key: &str, value: &str| json!({"metadata": {"labels": {key: value}}});
+    let critical = |key: &str, value: &str| json!({"metadata": {"labels": {key: value}}, "spec": {"priority": 2_000_000_000}});
     let taint = json!({"key": "DeletionCandidateOfClusterAutoscaler", "effect": "PreferNoSchedule"});
     for (object, change, is_known) in [
-        ("a", labelled("eks.amazonaws.com/nodegroup", "w"), true),
+        ("a", labelled("cloud.google.com/gke-nodepool", "w"), true),
+        ("a", labelled("eks.amazonaws.com/nodegroup", "w"), false),
         ("b", json!({"spec": {"taints": [taint]}}), true),
-        ("other-0", labelled("app.kubernetes.io/name", "aws-cluster-autoscaler"), true),
-        ("other-0", labelled("app.kubernetes.io/name", "karpenter"), true),
-        ("other-0", labelled("k8s-app", "dns-autoscaler"), false),
+        ("other-0", critical("app.kubernetes.io/name", "aws-cluster-autoscaler"), true),
+        ("other-0", critical("app.kubernetes.io/name", "karpenter"), true),
+        ("other-0", labelled("app", "karpenter"), false),
+        ("other-0", critical("k8s-app", "dns-autoscaler"), false),
     ] {
         let mut objects = Objects::nodes(&["a", "b"])
             .service("web", &["a"; 4], 5)
