@@ -114,6 +114,38 @@ fn knows_all_kinds_that_make_pods() {
 }
 
 #[test]
+fn derives_the_budget_of_a_database_with_one_instance() {
+    let postgres = |spec: &str| {
+        format!(
+            "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {{name: db, namespace: shop}}\nspec: {{{spec}}}\n"
+        )
+    };
+    for (spec, code, said) in [
+        ("instances: 1", 3, "writes PDB shop/db-primary for Cluster db"),
+        ("storage: {size: 1Gi}", 3, "1 of 1 PDB will block a drain"),
+        ("instances: 2", 0, "no PDB was found"),
+        ("instances: 1, enablePDB: false", 0, "no PDB was found"),
+        ("instances: 1, nodeMaintenanceWindow: {inProgress: true}", 0, "no PDB was found"),
+    ] {
+        Folder::new("postgres", &[("db.yaml", &postgres(spec))]).says(code, &[said]);
+    }
+}
+
+#[test]
+fn ends_with_what_was_not_checked() {
+    let release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web}\n";
+    for (text, result) in [
+        (release.to_owned(), "no PDB was checked"),
+        (format!("{release}{}", app(3)), "1 PDB checked, and none blocks a drain"),
+    ] {
+        let said = Folder::new("unchecked", &[("app.yaml", &text)]).doctor(&[]).1;
+        let end =
+            format!("{result}; to check what Flux or Argo CD deploys by 1 object, run doctor on the cluster");
+        assert!(said.trim_end().ends_with(&end), "{said}");
+    }
+}
+
+#[test]
 fn never_passes_a_budget_without_its_pods() {
     for spec in ["maxUnavailable: 0", "minAvailable: 100%", ""] {
         Folder::new("alone", &[("pdb.yaml", &budget(spec))]).says(3, &["NeverAllows"]);

@@ -2,6 +2,8 @@
 //!
 //! The next operator is one row in [`SYSTEMS`], and one line in the test below.
 
+use serde_json::Value;
+
 use super::pod::Pod;
 use crate::api::Check;
 
@@ -21,6 +23,10 @@ pub struct System {
     pub check: Option<ReadyCheck>,
     pub single_instance: SingleInstance,
     pub release: Option<Release>,
+    /// A clause that says when its operator ignores a cordon.
+    pub ignores_cordon: Option<&'static str>,
+    /// Returns the name of the PDB that its operator writes for a custom resource, if that PDB never allows an eviction.
+    blocking_budget: Option<fn(&Value) -> Option<String>>,
 }
 
 /// What shows that a pod belongs to a system.
@@ -72,6 +78,8 @@ const GENERAL: System = System {
     check: None,
     single_instance: SingleInstance::Unknown,
     release: None,
+    ignores_cordon: None,
+    blocking_budget: None,
 };
 
 const SYSTEMS: &[System] = &[
@@ -79,6 +87,7 @@ const SYSTEMS: &[System] = &[
         name: "CloudNativePG",
         members: &[Sign::Owner("postgresql.cnpg.io", "Cluster")],
         single_instance: SingleInstance::Blocks("spec.enablePDB: false"),
+        blocking_budget: Some(budget_of_only_postgres),
         ..GENERAL
     },
     System {
@@ -104,7 +113,8 @@ const SYSTEMS: &[System] = &[
         release: Some(Release {
             when: "Longhorn deletes this PDB when the node is cordoned, no volume is attached to it, and the setting \
                    node-drain-policy allows that. By default the node must not have the last healthy replica of a volume.",
-            remedy: "give each volume a healthy replica on another node; if Longhorn is still copying replicas, as with \
+            remedy: "give each volume a healthy replica on another node, or set node-drain-policy: allow-if-replica-is-stopped if the node \
+                     comes back with its disks; if Longhorn is still copying replicas, as with \
                      block-for-eviction, a plan needs a longer timeouts.operator and timeouts.node, because an uncordon cancels \
                      the copy; to list the replicas of this node, run",
             resource: "replicas.longhorn.io",
@@ -129,11 +139,41 @@ const SYSTEMS: &[System] = &[
         name: "Zalando's Postgres operator",
         members: &[Sign::Label("application", "spilo")],
         single_instance: SingleInstance::Moves,
+        ignores_cordon: Some(
+            "it ignores a cordon while the node has its node_readiness_label, and since 1.15 outside the maintenanceWindows of the database",
+        ),
         ..GENERAL
     },
 ];
 
+/// CloudNativePG protects its primary, and cannot switch over with one instance (`internal/controller/cluster_create.go`).
+fn budget_of_only_postgres(object: &Value) -> Option<String> {
+    let text = |pointer| object.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
+    let is_on =
+        |pointer, default| object.pointer(pointer).map_or(Some(default), Value::as_bool) == Some(true);
+    // A patch has neither field.
+    let has_one_instance = match object.pointer("/spec/instances") {
+        Some(instances) => instances == 1,
+        None => object.pointer("/spec/storage").is_some(),
+    };
+    let is_in_maintenance = is_on("/spec/nodeMaintenanceWindow/inProgress", false)
+        && is_on("/spec/nodeMaintenanceWindow/reusePVC", true);
+    let blocks = is_in(text("/apiVersion"), "postgresql.cnpg.io")
+        && text("/kind") == "Cluster"
+        && has_one_instance
+        && is_on("/spec/enablePDB", true)
+        && !is_in_maintenance
+        && text("/metadata/annotations/cnpg.io~1hibernation") != "on";
+    blocks.then(|| format!("{}-primary", text("/metadata/name")))
+}
+
 impl System {
+    /// Returns the system whose operator will write a PDB for a custom resource that never allows an eviction, and the name of that PDB.
+    #[must_use]
+    pub fn with_blocking_budget(object: &Value) -> Option<(&'static Self, String)> {
+        SYSTEMS.iter().find_map(|system| Some((system, system.blocking_budget?(object)?)))
+    }
+
     /// Returns the system whose data a pod holds.
     #[must_use]
     pub fn of_member(pod: &Pod) -> Option<&'static Self> {

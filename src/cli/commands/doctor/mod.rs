@@ -8,6 +8,7 @@ mod fix;
 mod inputs;
 pub mod manifests;
 pub mod offline;
+mod operators;
 pub mod pre_stop;
 mod present_blockers;
 pub mod repairs;

@@ -10,10 +10,10 @@ use serde_json::json;
 use super::environments::{self, Environment};
 use super::inputs::Inputs;
 use super::manifests::{self, Budgets, WorkloadName};
-use super::pre_stop;
 use super::present_blockers::{Present, Statement};
 use super::repairs::{self, Diagnosis};
 use super::report::DoctorReport;
+use super::{operators, pre_stop};
 use crate::api::{Finding, Reason, shell_word};
 use crate::budget;
 use crate::cli::args::{Doctor, Global};
@@ -48,12 +48,13 @@ pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
     }
     report.not_read = not_read;
     if let Some(command) = notes.unrendered.first() {
+        let folders = super::report::count(notes.unrendered.len(), "folder");
         let note = format!(
-            "Not checked: the Helm charts, remote bases or plugins of {}. Render each one, as in: {command} | kubectl drainplan doctor --from -",
-            super::report::count(notes.unrendered.len(), "folder")
+            "Not checked: the Helm charts, remote bases or plugins of {folders}. Render each one, as in: {command} | kubectl drainplan doctor --from -"
         );
         ensure!(!manifests.is_empty(), "{note}");
         report.notes.push(note);
+        report.unread.push(format!("the charts, bases or plugins of {folders}"));
         report.unrendered = notes.unrendered;
         report.is_incomplete = true;
     }
@@ -102,6 +103,12 @@ fn check(
             }
         }
         name_autoscalers(&mut found, &cluster, &manifests);
+        for (diagnosis, file) in operators::blocking_budgets(&manifests, &budgets) {
+            if is_selected(&diagnosis.budget.namespace) {
+                files.insert(diagnosis.budget.clone(), file);
+                found.push(diagnosis);
+            }
+        }
         for diagnosis in found.iter_mut().filter(|_| !name.is_empty()) {
             diagnosis.notes.push(format!("found in the environment {name}"));
         }
@@ -201,10 +208,11 @@ fn note_deployers(report: &mut DoctorReport, objects: &[Manifest]) {
     let deployers: Vec<&Manifest> = objects.iter().filter(is_deployer).collect();
     let Some(first) = deployers.first() else { return };
     let (_, kind, name) = manifests::name(&first.object);
+    let objects = super::report::count(deployers.len(), "object");
     report.notes.push(format!(
-        "Not checked: the paths, patches and charts of {} of Flux or Argo CD, such as {kind} {name}. Name such a path with --from, or run doctor on the cluster.",
-        super::report::count(deployers.len(), "object")
+        "Not checked: the paths, patches and charts of {objects} of Flux or Argo CD, such as {kind} {name}. Name such a path with --from, or run doctor on the cluster."
     ));
+    report.unread.push(format!("what Flux or Argo CD deploys by {objects}"));
     report.is_incomplete =
         report.budgets == 0 || deployers.iter().any(|of| of.object.pointer("/spec/patches/0").is_some());
 }

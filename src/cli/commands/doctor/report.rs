@@ -48,6 +48,9 @@ pub struct DoctorReport {
     pub budgets: usize,
     #[serde(skip)]
     pub unreadable: usize,
+    /// The sources that may have more budgets, in words.
+    #[serde(skip)]
+    pub unread: Vec<String>,
     /// Whether a GitOps tool patches the objects, or deploys all budgets from elsewhere.
     #[serde(skip)]
     pub is_incomplete: bool,
@@ -154,7 +157,7 @@ impl DoctorReport {
             statements(&self.blocked_now, "BLOCKS NOW", usize::MAX, width, &self.cluster_flags),
             self.mistakes(width),
             statements(&self.not_checked, "NOT CHECKED", MAX_UNCHECKED, width, &self.cluster_flags),
-            self.unread(width),
+            self.not_read(width),
             self.remarks(width) + &self.limits(width) + &self.summary(width),
         ];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n")
@@ -192,7 +195,7 @@ impl DoctorReport {
     }
 
     /// Lists the sources that were not read.
-    fn unread(&self, width: usize) -> String {
+    fn not_read(&self, width: usize) -> String {
         // A line break would cut a URL.
         let line = |source: &String| {
             table::paragraph(
@@ -243,7 +246,8 @@ impl DoctorReport {
         let result = match (blocking, self.budgets.saturating_sub(unchecked)) {
             (1.., _) => Some(format!("{blocking} of {all} will block a drain")),
             (0, 0) if unchecked > 0 => None,
-            (0, 0) if self.unreadable + self.unrendered.len() > 0 => Some("no PDB was checked".to_owned()),
+            (0, 0) if self.unreadable + self.unread.len() > 0 => Some("no PDB was checked".to_owned()),
+            (0, 0) => Some("no PDB was found".to_owned()),
             (0, checked) => Some(format!("{} checked, and none blocks a drain", count(checked, "PDB"))),
         };
         let parts = [
@@ -254,6 +258,8 @@ impl DoctorReport {
             (unchecked > 0).then(|| format!("{} not checked", count(unchecked, "PDB"))),
             (self.unreadable > 0)
                 .then(|| format!("{} in the files (see above)", count(self.unreadable, "error"))),
+            (!self.unread.is_empty())
+                .then(|| format!("to check {}, run doctor on the cluster", self.unread.join(" and "))),
         ];
         let line = parts.into_iter().flatten().collect::<Vec<_>>().join("; ");
         // A line break would cut the command.

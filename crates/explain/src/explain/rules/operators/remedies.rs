@@ -7,8 +7,13 @@ use crate::cluster::{Cluster, OwnerRef, Pod, System};
 /// Returns the remedy while the operator may still react.
 pub fn wait_for(owner: Option<&OwnerRef>, pod: &Pod) -> Remedy {
     let look = where_to_look(owner, &pod.namespace);
-    Remedy::wait(format!("wait for {}; if the pod stays, {}", operator_name(owner), look.text))
-        .by(look.command)
+    Remedy::wait(format!(
+        "wait for {}{}; if the pod stays, {}",
+        operator_name(owner),
+        ignored_cordon(pod),
+        look.text
+    ))
+    .by(look.command)
 }
 
 /// Returns the remedy after an operator has not reacted in time. A single instance keeps its own remedy.
@@ -23,11 +28,20 @@ pub fn after_timeout(cluster: &Cluster, pod: &Pod) -> Option<Remedy> {
     let look = where_to_look(owner, &pod.namespace);
     let text = format!(
         "once {} is repaired, or if it needs more time, raise spec.timeouts.operator to try this node again at once; to find out why \
-         it did not react, {}",
+         it did not react{}, {}",
         operator_name(owner),
+        ignored_cordon(pod),
         look.text
     );
     Some(Remedy { text, ..look })
+}
+
+/// Says in brackets when the operator of a pod does nothing, if that is known.
+fn ignored_cordon(pod: &Pod) -> String {
+    System::of_member(pod)
+        .and_then(|system| system.ignores_cordon)
+        .map(|when| format!(" ({when})"))
+        .unwrap_or_default()
 }
 
 /// The way in which a known operator lets one pod go.
