@@ -8,10 +8,15 @@ use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{PlanPhase, names};
 use drainplan::cluster::{Accept, Notes, manifests};
 use futures::future::try_join_all;
-use harness::{CaseEnv, FaultyProxy, Request, Template, cordoned, drainplan_keys, nodes, program, uid};
+use harness::{
+    CaseEnv, FaultyProxy, Request, Template, cordoned, drainplan_keys, in_effect, nodes, program, uid,
+};
+use k8s_openapi::api::admissionregistration::v1::{
+    ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
+};
 use k8s_openapi::api::core::v1::{Node, Pod, ServiceAccount};
 use k8s_openapi::api::rbac::v1::{ClusterRole, ClusterRoleBinding};
-use kube::api::{ListParams, PostParams};
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams, PostParams};
 use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
@@ -28,6 +33,7 @@ pub fn cases() -> Vec<Case> {
         shared!(186, forecast_refuses_what_the_server_refuses),
         shared!(187, drain_ends_when_the_server_is_silent),
         shared!(385, reads_nulls_as_kubectl_apply_does),
+        shared!(483, drain_fails_if_its_cordon_is_denied),
         slow!(208, drains_300_nodes_by_selector),
     ]
 }
@@ -449,5 +455,33 @@ async fn drains_300_nodes_by_selector(env: CaseEnv) -> Result<()> {
         .await?;
     let wrong = all.items.iter().find(|node| !cordoned(node) || !drainplan_keys(node).is_empty());
     ensure!(wrong.is_none(), "a node is not cordoned, or has keys left: {wrong:#?}");
+    Ok(())
+}
+
+async fn drain_fails_if_its_cordon_is_denied(env: CaseEnv) -> Result<()> {
+    const WHY: &str = "no cordon during the sale";
+    let [a] = env.nodes(["a"], 10).await?;
+    env.namespace.deployment("web", 1, &Template::new()).await?;
+    env.namespace.all_ready("web", 1).await?;
+    let name = env.named("no-cordon");
+    let rule = json!({"apiGroups": [""], "apiVersions": ["v1"], "operations": ["UPDATE"], "resources": ["nodes"], "resourceNames": [a]});
+    let policy = json!({"metadata": {"name": name}, "spec": {"matchConstraints": {"resourceRules": [rule]},
+        "validations": [{"expression": "!has(object.spec.unschedulable)", "message": WHY}]}});
+    let binding =
+        json!({"metadata": {"name": name}, "spec": {"policyName": name, "validationActions": ["Deny"]}});
+    let policies = Api::<ValidatingAdmissionPolicy>::all(env.client());
+    let bindings = Api::<ValidatingAdmissionPolicyBinding>::all(env.client());
+    policies.create(&PostParams::default(), &serde_json::from_value(policy)?).await?;
+    bindings.create(&PostParams::default(), &serde_json::from_value(binding)?).await?;
+    let (nodes, dry_run) = (Api::<Node>::all(env.client()), PatchParams::default().dry_run());
+    let cordon = Patch::Merge(json!({"spec": {"unschedulable": true}}));
+    in_effect::refusal(WHY, || nodes.patch(&a, &dry_run, &cordon)).await?;
+
+    let output = tokio::time::timeout(TIMEOUT, run(&env, &["drain", &a])).await??;
+    let said = text(&output).split_whitespace().collect::<Vec<_>>().join(" ");
+    ensure!(!output.status.success() && said.contains(WHY), "{}: {said}", output.status);
+    ensure!(evictions(&env)?.is_empty(), "a pod was evicted");
+    bindings.delete(&name, &DeleteParams::default()).await?;
+    policies.delete(&name, &DeleteParams::default()).await?;
     Ok(())
 }

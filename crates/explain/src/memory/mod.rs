@@ -47,6 +47,8 @@ pub struct Memory {
     pub surge_permissions: Permissions,
     /// Why the API server last refused to cordon a node, and when, by the name of the node.
     pub refused_cordons: HashMap<Text, (Timestamp, String)>,
+    /// Since when each of these refusals was a denial, and no outage.
+    pub denied_cordons: HashMap<Text, Timestamp>,
     /// Times without a working watch.
     pub watch_gaps: WatchGaps,
     /// How long deleted pods took to be gone.
@@ -79,6 +81,7 @@ impl Memory {
         self.probes.expire(now);
         self.jobs.expire(now);
         self.refused_cordons.retain(|_, (at, _)| *at + REFUSED_CORDON_LIMIT > now);
+        self.denied_cordons.retain(|node, _| self.refused_cordons.contains_key(node));
         for right in [Right::Evict, Right::Surge, Right::Delete] {
             self.permissions_to(right).expire(now);
         }

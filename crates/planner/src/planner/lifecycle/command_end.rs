@@ -16,8 +16,16 @@ use crate::planner::messages;
 const TRIES: u32 = 3;
 /// The same if the server fails (5xx): that takes half a minute. The drain may be moving a webhook that the server needs.
 const TRIES_AFTER_ERRORS: u32 = 6;
+/// For so long a command repeats a cordon that the server denies. A server that is starting denies everything for a moment.
+const DENIED_CORDON: SignedDuration = SignedDuration::from_secs(3);
 /// How long a command holds back an eviction that the server would accept by a wrong status of the budget.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
+
+/// Whether a command gives up a node because the server keeps denying its cordon. It waits for the end of an outage.
+pub fn is_cordon_denied(ctx: &Context<'_>, node: &str) -> bool {
+    let times = ctx.memory.denied_cordons.get(node).zip(ctx.memory.refused_cordons.get(node));
+    ctx.mode.gives_up_early && times.is_some_and(|(first, (last, _))| after(*first, DENIED_CORDON) <= *last)
+}
 
 /// Returns why a command ends the drain of a node that it started at `since`: no pod is left whose eviction can succeed.
 pub fn reason(ctx: &Context<'_>, since: Timestamp, pods: &EvictablePods) -> Option<Message> {

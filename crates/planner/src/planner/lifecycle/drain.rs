@@ -168,6 +168,9 @@ impl Drain<'_, '_> {
         let Self { draft, ctx, node, since, deadline } = self;
         let refused =
             ctx.memory.refused_cordons.get(&node.name).map(|(_, why)| messages::cordon_refused(why));
+        if let Some(why) = refused.as_deref().filter(|_| command_end::is_cordon_denied(ctx, &node.name)) {
+            return Next::Fail(NodeReason::CordonRefused, why.into());
+        }
         let earlier = gates::slots::awaited_uncordon(draft, ctx, &node.name);
         if ctx.now >= deadline {
             let earlier = earlier

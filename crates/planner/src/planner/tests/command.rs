@@ -165,3 +165,20 @@ fn outages_extend_the_timeout_by_at_most_its_length() {
         assert_eq!(world.node_status("p", "a").phase, NodePhase::Failed);
     }
 }
+
+#[test]
+fn fails_within_seconds_if_its_cordon_is_denied_and_waits_in_an_outage() {
+    for (is_denied, state) in [(true, "Failed CordonRefused"), (false, "Draining CordonRefused")] {
+        let mut world = World::new().node("a").plan("p", &over(&["a"], &json!({"timeouts": {"node": "1h"}})));
+        world.settings.is_command = true;
+        world.memory.denied_cordons.extend(is_denied.then(|| ("a".into(), START)));
+        for _ in 0..4 {
+            world.memory.refused_cordons.insert("a".into(), (world.now, "not now".to_owned()));
+            if let Some(status) = world.decide().plans.into_iter().find_map(|plan| plan.status) {
+                world.edit_plan("p", |plan| plan.status = Some(status));
+            }
+            world.wait(1);
+        }
+        assert_eq!(world.state("a"), state);
+    }
+}
