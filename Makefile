@@ -136,7 +136,7 @@ docs: # Writes the examples in docs/reasons.md from e2e/reasons.yaml.
 	@$(STAGE) "docs/reasons.md" env MAKE_DOCS=1 $(TEST) --test offline the_page_shows_the_messages
 
 # Fuzz runs without SEED use the seeds from 1 on, then a fifth as many steps from a random seed, which is printed.
-.PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks beside-kubectl
+.PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks beside-kubectl outages
 fuzz: # Simulates random drains with faults and checks the invariants after every step. [STEPS=50000 SEED=n DIGESTS=1]
 	@$(STAGE) "build" $(FUZZ) --no-run
 	@STEPS=$(or $(STEPS),50000) SEED=$(SEED) $(FUZZ)
@@ -151,9 +151,12 @@ beside-kubectl: # Drains random clusters with neighbours by a plan and as kubect
 impacts: # Compares the impact of a plan with its run, in random small clusters. [CLUSTERS=1000 SEED=n]
 	@$(STAGE) "impacts beside runs" env IMPACTS=$(or $(CLUSTERS),1000) SEED=$(SEED) $(FUZZ)
 
-fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters, and beside-kubectl and impacts for 40, from seed 1 on.
+outages: # Checks that no workload loses all its pods for good, in small clusters where replacements fail. [CLUSTERS=300 SEED=n]
+	@$(STAGE) "failing replacements" env OUTAGES=$(or $(CLUSTERS),300) SEED=$(SEED) $(FUZZ)
+
+fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters, and beside-kubectl, impacts and outages for 40, from seed 1 on.
 	@$(STAGE) "fuzz: 60,000 steps, 600 clusters" env STEPS=60000 CLUSTERS=600 SEED=1 $(FUZZ)
-	@$(MAKE) beside-kubectl impacts CLUSTERS=40 SEED=1
+	@$(MAKE) beside-kubectl impacts outages CLUSTERS=40 SEED=1
 
 fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters, and beside-kubectl and impacts for 2,000.
 	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(LONG_FUZZ)

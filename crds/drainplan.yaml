@@ -1956,6 +1956,10 @@ spec:
                 - phase
                 - run
                 type: object
+              lastSuccess:
+                description: "Internal: when the last maintenance began that has succeeded. It separates two failures, even if its node is deleted."
+                format: date-time
+                type: string
               lostCanaries:
                 description: |-
                   Names of the canary nodes that were deleted before the end of pace.canary.soak. After three lost canaries, the plan starts
@@ -2311,6 +2315,20 @@ spec:
                             Whether the node was unhealthy after its reboot, and has booted again without a
                             request.
                           type: boolean
+                        capacity:
+                          description: "Internal: the CPUs and the memory that the machine had when its reboot or upgrade began."
+                          properties:
+                            cpus:
+                              default: 0
+                              description: Number of CPUs.
+                              format: int64
+                              type: integer
+                            memory:
+                              default: 0
+                              description: Memory in bytes.
+                              format: int64
+                              type: integer
+                          type: object
                         checksum:
                           description: "Internal: checksum of the pods in nodePods at the time wellSince. The checksum changes with each restart."
                           format: int64
@@ -3137,6 +3155,10 @@ spec:
                       type: string
                     orderedAt:
                       description: When its maintenance began.
+                      format: date-time
+                      type: string
+                    previousSuccess:
+                      description: The value that status.lastSuccess had then.
                       format: date-time
                       type: string
                     stops:

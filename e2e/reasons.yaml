@@ -24,6 +24,17 @@
   kind: Other
   case: 68
 
+- row: Protected/NeverClears/responder
+  when: the pod has an eviction responder
+  message: >-
+    spec.evictionResponders names “example.com/migrate”, which expects to move this pod itself. An eviction would pass
+    over that responder, so the plan treats the pod as protected (spec.pods.protected: Honor).
+  remedy: >-
+    let the responder move the pod, for example with an EvictionRequest, or set spec.pods.protected: Ignore in the plan,
+    which evicts all protected pods on its nodes
+  kind: Other
+  unit: the field is alpha, and the API server drops it by default
+
 - row: Protected/MayClear
   when: a pod of a Job
   message: >-
@@ -107,6 +118,17 @@
     nothing to change: wait until the pod has finished; to evict it now, change the rule or the label
   kind: Wait
   case: 130
+
+- row: AwaitingCompletion/MayClear/annotation
+  when: the pod asks cluster-autoscaler for the same
+  message: >-
+    The annotation cluster-autoscaler.kubernetes.io/safe-to-evict: “on-completion” asks to wait until this pod has
+    finished, and the plan honours that (spec.pods.protected: Honor).
+  remedy: >-
+    nothing to change: wait until the pod has finished; to evict it now, remove the annotation from this pod, or set
+    spec.pods.protected: Ignore in the plan
+  kind: Wait
+  unit: only the text differs from the wait for a rule
 
 - row: AwaitingCompletion/WillClear
   when: a rule with atMost
@@ -777,6 +799,17 @@
     free
   kind: Wait
   case: 136
+  explain: otherwise
+
+- row: AwaitingReplacement/MayClear
+  when: a replacement of the last Ready pod's workload has failed
+  message: >-
+    No PDB selects this pod, but it is the last Ready pod of Deployment web, and web-7d-1 on node-a fails
+    (CrashLoopBackOff, 5 restarts). The plan keeps it until another pod works (spec.pods.unbudgeted: OneAtATime).
+  remedy: >-
+    repair web-7d-1, whose events say why it fails: kubectl describe pod/web-7d-1 -n shop
+  kind: Other
+  unit: a case on real nodes shows this wait
   explain: otherwise
 
 - row: AwaitingReplacement/WillClear/fastest

@@ -176,9 +176,14 @@ reboot:
   priorityClassName: ""
   # Pull Secrets in the namespace drainplan-reboot, such as [{name: registry}]. Default: the top-level imagePullSecrets
   imagePullSecrets: []
+  # If a node needs a reboot and no repeating plan for reboots exists, `kubectl drainplan status` fails, an alert fires, and the chat
+  # gets a message. Set this to false if you only run `kubectl drainplan reboot` by hand.
+  requirePlan: true
   # Creates the DrainPlan drainplan-reboot, which takes each node that needs a reboot. Without a plan no node is rebooted.
   plan:
     enabled: false
+    # Gives a running Job ten minutes, or half of timeouts.node if that is less. The other pods of its node stay meanwhile.
+    awaitJobs: true
     # Fields of the plan's spec. They override the chart's defaults, which docs/chart.md lists.
     # Without windows, nodes are rebooted at any time. Example:
     # {windows: [{schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}], pods: {emptyDir: Evict}}

@@ -3,8 +3,22 @@
 {{- $reboot := .Values.reboot }}
 {{- $spec := .Files.Get "reboot-plan.yaml" | fromYaml }}
 {{- $_ := merge $spec.nodes.selector.matchLabels ($reboot.nodeSelector | default dict) }}
+{{- $forJobs := first $spec.pods.rules }}
+{{- $_ := unset $spec.pods "rules" }}
 {{- $spec = mergeOverwrite $spec ($reboot.plan.spec | default dict) }}
 {{- include "drainplan.dropNulls" $spec }}
+{{- /* The rule for Jobs follows those of the user, and takes at most half of timeouts.node. A plan may have 50 rules. */}}
+{{- $timeout := dig "timeouts" "node" "15m" $spec | toString }}
+{{- $half := div (toDate "2006-01-02Z07" "1970-01-01Z" | dateModify $timeout | unixEpoch | atoi) 2 }}
+{{- if and (hasKey $spec "pods") (dig "awaitJobs" true $reboot.plan) (gt $half 0) }}
+{{- $rules := $spec.pods.rules | default list }}
+{{- if lt $half 600 }}
+{{- $_ := set $forJobs "atMost" (printf "%ds" $half) }}
+{{- end }}
+{{- if lt (len $rules) 50 }}
+{{- $_ := set $spec.pods "rules" (append $rules $forJobs) }}
+{{- end }}
+{{- end }}
 {{- if $spec.nodes.names }}
 {{- $_ := unset $spec.nodes "selector" }}
 {{- end }}

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::drain::DryRun;
 use super::label_selector::PodLabels;
-use crate::api::{DrainPlanSpec, IntOrPercent, PlanDuration, RequirementOperator, names, syntax};
+use crate::api::{DrainPlanSpec, IntOrPercent, PlanDuration, PodRule, RequirementOperator, names, syntax};
 
 /// Arguments of `create`.
 #[derive(Debug, Args)]
@@ -69,7 +69,8 @@ impl Reboot {
 
     /// Returns the spec of one run with the settings of a plan. The flags change these settings.
     pub fn to_spec_like(&self, mut spec: Value) -> anyhow::Result<Value> {
-        let is_reboot = DrainPlanSpec::deserialize(&spec)?.wait_for() == crate::api::WaitFor::Reboot;
+        let model = DrainPlanSpec::deserialize(&spec)?;
+        let is_reboot = model.wait_for() == crate::api::WaitFor::Reboot;
         ensure!(is_reboot, "that plan reboots no nodes: it lacks afterDrain.waitFor: Reboot");
         json_patch::merge(&mut spec, &one_run());
         json_patch::merge(&mut spec, &at_any_time());
@@ -87,8 +88,24 @@ impl Reboot {
         }
         json_patch::merge(&mut spec, &changes);
         self.spec.set.iter().try_for_each(|field| field.apply(&mut spec))?;
+        fit_rule_for_jobs(&model, &mut spec)?;
         Ok(spec)
     }
+}
+
+/// Lets the rule for Jobs in the copy of a spec take at most half of a shorter `timeouts.node`, as the chart does.
+pub fn fit_rule_for_jobs(original: &DrainPlanSpec, copy: &mut Value) -> anyhow::Result<()> {
+    let spec = DrainPlanSpec::deserialize(&*copy)?;
+    let (timeout, rules) = (spec.node_timeout().value(), spec.pod_policy().rules);
+    let is_too_long =
+        |rule: &PodRule| rule.completion_limit().is_some_and(|limit| limit.value() > timeout / 2);
+    if timeout < original.node_timeout().value()
+        && let Some(index) = rules.iter().position(|rule| rule.is_for_jobs() && is_too_long(rule))
+        && let Some(limit) = copy.pointer_mut(&format!("/pods/rules/{index}/atMost"))
+    {
+        *limit = json!(format!("{}s", (timeout.as_secs() / 2).max(1)));
+    }
+    Ok(())
 }
 
 /// Returns the merge patch that makes a copy of a spec run once.

@@ -12,7 +12,7 @@ use crate::api::names::{IF_REQUIRED, LEFT_CORDONED, MAINTENANCE};
 use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, PlanPhase, StopEnd, Wording};
 use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
-use crate::cli::args::plan_flags::{Retry, at_any_time, one_run};
+use crate::cli::args::plan_flags::{Retry, at_any_time, fit_rule_for_jobs, one_run};
 use crate::cli::read::live::Live;
 use crate::cli::read::plans::{self, excluded_until};
 use crate::cli::steps::change_plan;
@@ -73,6 +73,7 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
         &json!({"nodes": {"names": names, "whenCordoned": plan.spec.nodes.when_cordoned}}),
     );
     arguments.set.iter().try_for_each(|field| field.apply(&mut spec))?;
+    fit_rule_for_jobs(&plan.spec, &mut spec)?;
     let names: Vec<String> = spec
         .pointer("/nodes/names")
         .and_then(|names| serde_json::from_value(names.clone()).ok())
@@ -177,8 +178,12 @@ async fn nodes(
     let listed =
         status.nodes.iter().filter(|node| node.phase == NodePhase::Failed).map(|node| node.name.clone());
     let mut failed: Vec<String> = listed.chain(status.more_failed.iter().map(ToString::to_string)).collect();
-    // A node can fail after its run has ended.
-    for node in all.iter().filter(|node| has_failed_for(&node.metadata, plan)) {
+    // A node can fail after its run has ended. Of many such nodes only the first ones are cordoned.
+    let is_stopped =
+        !status.stopped_by.is_empty() || all.iter().any(|node| has_failed_for(&node.metadata, plan));
+    let holds_plan =
+        |node: &ObjectMeta| has_failed_for(node, plan) || (is_stopped && is_worse_after(node, plan));
+    for node in all.iter().filter(|node| holds_plan(&node.metadata)) {
         let name = kube::ResourceExt::name_any(node);
         if !failed.contains(&name) {
             failed.push(name);
@@ -213,11 +218,19 @@ fn was_unanswered(status: &DrainPlanStatus, name: &str) -> bool {
 
 /// Whether a node was left cordoned for a failure of this plan, or this plan has retried that failure in vain.
 fn has_failed_for(node: &ObjectMeta, plan: &DrainPlan) -> bool {
-    let Some(annotations) = &node.annotations else { return false };
-    let Some(first) = annotations.get(LEFT_CORDONED) else { return false };
-    let record: Option<Value> = annotations.get(MAINTENANCE).and_then(|text| serde_json::from_str(text).ok());
-    let last = record.as_ref().and_then(|record| record.get("plan")?.as_str());
-    [Some(first.as_str()), last].contains(&plan.metadata.name.as_deref())
+    let Some(first) = node.annotations.as_ref().and_then(|all| all.get(LEFT_CORDONED)) else { return false };
+    Some(first) == plan.metadata.name.as_ref() || record_of(node, plan).is_some()
+}
+
+/// Whether a node is in service, and counts as unhealthy after its maintenance by this plan.
+fn is_worse_after(node: &ObjectMeta, plan: &DrainPlan) -> bool {
+    record_of(node, plan).is_some_and(|record| record.pointer("/state/Watched/unhealthySince").is_some())
+}
+
+/// Returns the record of a node, if this plan has maintained it last.
+fn record_of(node: &ObjectMeta, plan: &DrainPlan) -> Option<Value> {
+    let record: Value = serde_json::from_str(node.annotations.as_ref()?.get(MAINTENANCE)?).ok()?;
+    (record.get("plan")?.as_str() == plan.metadata.name.as_deref()).then_some(record)
 }
 
 /// Returns the name of the new plan. The same command gives the same name, so two retries never run at once.

@@ -11,7 +11,7 @@ use jiff::Timestamp;
 use super::cache::{Cache, Present, Revision, Validity};
 use super::clock::Clock;
 use super::facts::budget::BudgetDetails;
-use super::facts::unready;
+use super::facts::{stateful_sets, unready};
 use super::findings::{self, BudgetProblem};
 use super::judgement::{Explanation, Judgement, Thresholds, Treatment, Wait};
 use super::rules::case::Case;
@@ -412,6 +412,12 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn is_starting(&self, pod: &Pod) -> bool {
         unready::Unready::of(&self.snapshot, pod) == unready::Unready::Starting
+    }
+
+    /// Whether the StatefulSet of a pod would not create it again, because an earlier pod is not Ready.
+    #[must_use]
+    pub fn would_not_recreate(&self, pod: &Pod) -> bool {
+        stateful_sets::would_not_recreate(&self.snapshot, pod)
     }
 
     /// Whether time alone gives an owner this many Ready pods.

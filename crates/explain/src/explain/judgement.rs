@@ -60,6 +60,12 @@ pub struct Wait {
 }
 
 impl Wait {
+    /// Whether the pod is the last one of its workload that works, and stays because a replacement has failed.
+    #[must_use]
+    pub fn is_for_failed_replacement(&self) -> bool {
+        self.reason == Reason::AwaitingReplacement && self.outlook != Outlook::WillClear
+    }
+
     pub(super) fn new(
         reason: Reason,
         budgets: Vec<Text>,

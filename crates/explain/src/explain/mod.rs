@@ -26,7 +26,7 @@ pub use facts::storage::{is_local_storage, may_be_storage};
 pub use findings::BudgetProblem;
 pub use judgement::{Judgement, Thresholds, Treatment, Wait};
 pub use node_waits::Earlier;
-pub use rules::has_operator_rule;
+pub use rules::{completion_limit, has_operator_rule};
 
 /// What no object of a cluster shows before a drain. Each answer that says "fine" names it.
 pub const NOT_FORESEEN: &str = "whether admission allows the evictions, evicted pods end, and their replacements are created and become Ready";

@@ -10,7 +10,7 @@
 //! | `load.rs` | what the pods of a node use together |
 //! | `neighbours.rs` | affinity, anti-affinity and topology spread |
 //! | `reach.rs` | the nodes that a pod can use, whatever runs there |
-//! | `replacements.rs` | which pods of a node would find no other |
+//! | `replacements.rs` | which pods of a node would find no other, or would preempt others |
 //! | `shortage.rs` | why a pod may find no node, with the amounts |
 //! | `unknown.rs` | what the real scheduler checks for a pod, and this model does not |
 //! | `vacancies.rs` | whether the cluster can spare one more node while others are away |
@@ -32,7 +32,7 @@ pub use fit::{Fit, Misfit, Preemption};
 pub use load::{Load, Rank};
 pub use neighbours::{Moves, Scene};
 pub use reach::{Reach, is_tied_to};
-pub use replacements::{without_node_among, without_other_node};
+pub use replacements::{preempted_among, without_node_among, without_other_node};
 pub use shortage::{Lack, Scarce, Shortage};
 pub use unknown::{is_predictable, unmodelled};
 pub use vacancies::{Loads, Vacancies};

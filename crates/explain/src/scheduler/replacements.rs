@@ -27,13 +27,27 @@ pub fn without_node_among<'p>(
     pods: &[&'p Pod],
     candidates: &[Arc<Node>],
 ) -> Vec<&'p Pod> {
-    let moves = pods.iter().map(|pod| (pod.uid.clone(), None)).collect();
-    let mut search = Search { cluster, drained: &node.name, candidates, moves, loads: HashMap::default() };
+    let mut search = Search::new(cluster, node, pods, candidates);
     let mut left = pods.to_vec();
     left.retain(|pod| is_certain(cluster, pod) && !search.place(pod));
     // The pods that have found a node may have evened out a spread.
     left.retain(|pod| pod.placement.as_ref().is_none_or(|of| of.spread.is_empty()) || !search.place(pod));
     left
+}
+
+/// Returns the pods on the `candidates` that the replacements of these pods would preempt, if they leave their node in this order.
+#[must_use]
+pub fn preempted_among(
+    cluster: &Cluster,
+    node: &Node,
+    pods: &[&Pod],
+    candidates: &[Arc<Node>],
+) -> Vec<Arc<Pod>> {
+    let mut search = Search::new(cluster, node, pods, candidates);
+    for pod in pods.iter().filter(|pod| is_certain(cluster, pod)) {
+        search.place(pod);
+    }
+    search.victims
 }
 
 fn is_certain(cluster: &Cluster, pod: &Pod) -> bool {
@@ -48,9 +62,22 @@ struct Search<'a> {
     candidates: &'a [Arc<Node>],
     moves: Moves,
     loads: HashMap<&'a Text, Load>,
+    victims: Vec<Arc<Pod>>,
 }
 
 impl<'a> Search<'a> {
+    fn new(cluster: &'a Cluster, node: &'a Node, pods: &[&Pod], candidates: &'a [Arc<Node>]) -> Self {
+        let moves = pods.iter().map(|pod| (pod.uid.clone(), None)).collect();
+        Self {
+            cluster,
+            drained: &node.name,
+            candidates,
+            moves,
+            loads: HashMap::default(),
+            victims: Vec::new(),
+        }
+    }
+
     /// Puts a pod on a node. Returns whether there is one.
     fn place(&mut self, pod: &Pod) -> bool {
         let Some((node, victims)) = self.find_node(pod) else { return false };
@@ -60,11 +87,12 @@ impl<'a> Search<'a> {
         for victim in victims {
             load.count(&victim, -1);
             self.moves.insert(victim.uid.clone(), None);
+            self.victims.push(victim);
         }
         true
     }
 
-    /// Returns a node with room, or else one with the pods that would be preempted there.
+    /// Returns a node with room, or else the one where preemption costs least, with its victims.
     fn find_node(&mut self, pod: &Pod) -> Option<(&'a Text, Vec<Arc<Pod>>)> {
         let cluster = self.cluster;
         let mut fit = Fit::new(Scene { cluster, moves: &self.moves, drained: Some(self.drained) }, pod);
@@ -77,11 +105,8 @@ impl<'a> Search<'a> {
                 return Some((&node.name, Vec::new()));
             }
         }
-        for node in self.candidates {
-            if let Some(preemption) = fit.preemption(node, self.loads.get(&node.name)?) {
-                return Some((&node.name, preemption.victims.into_iter().cloned().collect()));
-            }
-        }
-        None
+        let preempt = |node: &'a Arc<Node>| Some((node, fit.preemption(node, self.loads.get(&node.name)?)?));
+        let (node, cheapest) = self.candidates.iter().filter_map(preempt).min_by_key(|(_, it)| it.cost)?;
+        Some((&node.name, cheapest.victims.into_iter().cloned().collect()))
     }
 }

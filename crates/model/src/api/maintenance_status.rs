@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::WarningReason;
-use super::{WaitFor, lenient};
+use super::{Capacity, WaitFor, lenient};
 
 /// The course of a node's maintenance.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -23,6 +23,9 @@ pub struct MaintenanceStatus {
     /// Internal: the extended resources that were allocatable when the maintenance began, such as nvidia.com/gpu, with their amounts.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub devices: BTreeMap<String, i64>,
+    /// Internal: the CPUs and the memory that the machine had when its reboot or upgrade began.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub capacity: Option<Capacity>,
     /// Internal: since when the node is excluded from load balancers (afterDrain.leaveLoadBalancers).
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub excluded_since: Option<Time>,
@@ -208,6 +211,9 @@ pub struct WorseNode {
     pub uid: String,
     /// When its maintenance began.
     pub ordered_at: Time,
+    /// The value that status.lastSuccess had then.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub previous_success: Option<Time>,
     /// When the plan saw that the Node object was deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lost_at: Option<Time>,

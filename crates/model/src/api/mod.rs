@@ -4,6 +4,7 @@
 //! The documentation of the crate `drainplan` has an example.
 
 mod after_drain;
+mod capacity;
 mod checks;
 pub mod condition;
 mod defaults;
@@ -45,6 +46,7 @@ mod wording;
 pub mod words;
 
 pub use after_drain::{AfterDrain, Reboot, Then, WaitFor};
+pub use capacity::Capacity;
 pub use checks::{Check, CheckResult, CheckStatus, CheckedObjects};
 #[doc(hidden)]
 pub use duration::after;

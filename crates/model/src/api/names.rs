@@ -12,6 +12,10 @@ pub const SURGE_FIELD_MANAGER: &str = "drainplan-surge";
 pub const DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 /// The cost of a pod that is moved with an extra replica. Nobody else uses this number, so the pod itself says who has set it.
 pub const DELETED_FIRST: i32 = -2_147_483_647;
+/// Label of Kubernetes on the pods of a Job.
+pub const JOB_NAME: &str = "batch.kubernetes.io/job-name";
+/// Label of Cluster API that says how a drain treats a pod.
+pub const DRAIN: &str = "cluster.x-k8s.io/drain";
 /// Annotation that claims a node for a plan: `<plan name>/<plan uid>/<run>/<since>`. The claim of a command also has
 /// `/<expires>`.
 pub const CLAIM: &str = "drainplan.dev/plan";
@@ -50,6 +54,7 @@ pub const CONTROLLER_LEASE: &str = "drainplan.dev/controller";
 pub const MAX_CORDONED_NODES: &str = "drainplan.dev/max-cordoned-nodes";
 pub const JOBS_IN: &str = "drainplan.dev/jobs-namespace";
 pub const READ_ONLY: &str = "drainplan.dev/read-only";
+pub const REQUIRES_REBOOT_PLAN: &str = "drainplan.dev/require-reboot-plan";
 /// An annotation of the Lease, which says why chat messages do not arrive.
 pub const CHAT_PROBLEM: &str = "drainplan.dev/chat-problem";
 /// Annotation on a node that standing plans have worked on: the last result of each, as JSON by the plan's name. It stays when a plan

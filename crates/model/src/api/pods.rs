@@ -7,7 +7,7 @@ use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{PlanDuration, RequirementOperator, name_rules};
+use super::{PlanDuration, RequirementOperator, name_rules, names};
 
 /// Which pods may be evicted, and how.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -185,6 +185,22 @@ impl PodRule {
     #[must_use]
     pub fn completion_limit(&self) -> Option<&PlanDuration> {
         self.at_most.as_ref().filter(|_| self.action == PodAction::AwaitCompletion)
+    }
+
+    /// Whether it is the rule for running Jobs that the chart and the samples have, with any `atMost`.
+    #[must_use]
+    pub fn is_for_jobs(&self) -> bool {
+        let Some(PodSelector { match_labels, match_expressions }) = &self.pod_selector else { return false };
+        let selected = match_expressions.iter().map(|it| (it.key.as_str(), it.operator));
+        let jobs = [
+            (names::JOB_NAME, RequirementOperator::Exists),
+            (names::DRAIN, RequirementOperator::DoesNotExist),
+        ];
+        selected.eq(jobs)
+            && match_labels.is_empty()
+            && self.namespace_selector.is_none()
+            && self.order == Some(-1)
+            && self.completion_limit().is_some()
     }
 }
 

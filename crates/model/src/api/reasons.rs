@@ -394,7 +394,7 @@ reasons! {
         FailurePassedOver,
         /// The record on a selected node is unreadable or too long.
         RecordUnreadable,
-        /// A check of a waiting plan finds no object, or may not read its objects.
+        /// A check of a waiting plan finds no object, may not read its objects, or has failed for ten minutes.
         CheckCannotPass,
         /// No selected node has the label in `pace.topologyKey`.
         UnknownTopologyKey,
@@ -406,6 +406,8 @@ reasons! {
         WorkloadNotBack,
         /// kured runs on nodes that the plan reboots.
         KuredRuns,
+        /// All nodes of a waiting plan have a newer version than `afterDrain.kubeletVersion`.
+        VersionTooOld,
     }
 }
 
@@ -436,6 +438,10 @@ reasons! {
         MembersShareNode,
         /// Pods find room only on a node that an autoscaler adds.
         NeedsNewNodes,
+        /// A replacement with a higher priority finds room only by preempting other pods, whatever their PDBs say.
+        PodsPreempted,
+        /// A StatefulSet does not create its evicted pods again, because an earlier pod is not Ready.
+        PodsNotRecreated,
     }
 }
 
@@ -456,6 +462,7 @@ impl WarningReason {
                 | Self::NodeLost
                 | Self::MaintainedAgain
                 | Self::KuredRuns
+                | Self::VersionTooOld
         )
     }
 

@@ -98,6 +98,9 @@ pub struct DrainPlanStatus {
     /// Internal: up to 10 nodes that are unhealthy after their maintenance, and the last such node that was deleted.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub worse_nodes: Vec<WorseNode>,
+    /// Internal: when the last maintenance began that has succeeded. It separates two failures, even if its node is deleted.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub last_success: Option<Time>,
     /// The last result of each check.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::{Labels, Resources, Text};
-use crate::api::names;
+use crate::api::{Capacity, names};
 
 /// The taint that says that a machine is off (`v1.TaintNodeOutOfService`). Its effect does not matter here.
 pub const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
@@ -48,8 +48,11 @@ pub struct Node {
     pub taints: Vec<Taint>,
     /// What its pods can request together.
     pub allocatable: Resources,
+    pub capacity: Capacity,
     /// `True`, `False` or `Unknown` of the Ready condition; `Unknown` when there is none.
     pub ready: Text,
+    /// Since when that condition is not True, if it says so.
+    pub unready_since: Option<Timestamp>,
     /// The pressure conditions that are True: `MemoryPressure`, `DiskPressure`, `PIDPressure`.
     pub pressure: Box<[Text]>,
     /// The [`MAINTENANCE_CONDITIONS`] that are True or that drainplan has set, and whether it has set each of them.
@@ -197,7 +200,8 @@ impl Node {
             == (&other.uid, &other.labels, &other.annotations, &other.taints, &other.conditions)
             && (self.created, self.unschedulable, self.cordon, &self.ready, &self.kubelet_version)
                 == (other.created, other.unschedulable, other.cordon, &other.ready, &other.kubelet_version)
-            && (&self.boot_id, &self.allocatable) == (&other.boot_id, &other.allocatable)
+            && (&self.boot_id, &self.allocatable, self.capacity)
+                == (&other.boot_id, &other.allocatable, other.capacity)
     }
     /// Whether somebody has marked the machine as off.
     #[must_use]
@@ -208,6 +212,18 @@ impl Node {
     #[must_use]
     pub fn is_unhealthy(&self) -> bool {
         !self.is_ready() || !self.pressure.is_empty()
+    }
+    /// Returns since when the node is unhealthy. A condition without a time has lasted for ever.
+    #[must_use]
+    pub fn unhealthy_since(&self) -> Option<Timestamp> {
+        let unready = (!self.is_ready()).then_some(self.unready_since);
+        let pressed = self.pressure.iter().map(|kind| self.condition_since(kind));
+        unready.into_iter().chain(pressed).map(|since| since.unwrap_or(Timestamp::MIN)).min()
+    }
+    /// Returns the last transition of a condition other than Ready.
+    #[must_use]
+    pub fn condition_since(&self, kind: &str) -> Option<Timestamp> {
+        self.conditions.iter().find(|found| &*found.kind == kind)?.since
     }
 }
 

@@ -117,7 +117,7 @@ pub enum PreStop {
     Pause(u16),
 }
 
-/// An annotation that asks tools not to move a pod.
+/// An annotation or a field that asks tools not to move a pod.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Protection {
     pub annotation: Text,
@@ -126,6 +126,23 @@ pub struct Protection {
     pub lasts: Option<SignedDuration>,
     /// `status.startTime` of the pod.
     pub since: Option<Timestamp>,
+}
+
+impl Protection {
+    /// The field that stands in place of an annotation. The value is then the name of the first responder.
+    pub const RESPONDERS: &str = "spec.evictionResponders";
+    /// The value by which a pod asks to run to its end.
+    pub const ON_COMPLETION: &str = "on-completion";
+
+    #[must_use]
+    pub fn is_by_responder(&self) -> bool {
+        &*self.annotation == Self::RESPONDERS
+    }
+
+    #[must_use]
+    pub fn ends_on_completion(&self) -> bool {
+        !self.is_by_responder() && &*self.value == Self::ON_COMPLETION
+    }
 }
 
 /// The deletion of a terminating pod.
@@ -201,6 +218,8 @@ pub struct ContainerTrouble {
     pub waiting: Option<Text>,
     /// Since when the condition Ready is not True.
     pub unready_since: Option<Timestamp>,
+    /// For how many seconds the container that has started last ran before its restart, if the status says so.
+    pub previous_run: Option<i64>,
 }
 
 impl ContainerTrouble {
@@ -218,6 +237,8 @@ impl ContainerTrouble {
 
 /// How long a pod without failing containers may take to become Ready.
 const START_LIMIT: SignedDuration = SignedDuration::from_mins(10);
+/// A container that runs for so long is in no crash loop. The kubelet then resets its back-off.
+const STEADY: SignedDuration = SignedDuration::from_mins(10);
 
 impl Pod {
     /// Whether the pod has a finalizer that Kubernetes does not remove by itself.
@@ -242,6 +263,13 @@ impl Pod {
     pub fn is_failing(&self) -> bool {
         let waiting = self.trouble.as_ref().and_then(|trouble| trouble.waiting.as_deref());
         waiting.is_some_and(ContainerTrouble::is_failure)
+    }
+    /// Returns until when the pod counts as between two crashes: it has restarted twice, and its previous container ran only briefly.
+    #[must_use]
+    pub fn crash_loop_until(&self) -> Option<Timestamp> {
+        let trouble = self.trouble.as_ref().filter(|trouble| trouble.restarts >= 2)?;
+        let started = Timestamp::from_second(self.running.since.into()).ok()?;
+        (trouble.previous_run? < STEADY.as_secs()).then(|| after(started, STEADY))
     }
     /// Returns the largest restart count of a container.
     #[must_use]

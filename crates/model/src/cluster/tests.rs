@@ -80,6 +80,7 @@ fn reads_a_pod() {
             restarts: 4,
             waiting: Some("CrashLoopBackOff".into()),
             unready_since: Some("2026-01-01T00:00:00Z".parse().expect("a time")),
+            previous_run: None,
         })
     );
     let ready = r#"{"type": "Ready", "status": "True", "lastTransitionTime": "2026-01-02T00:00:00Z"}"#;

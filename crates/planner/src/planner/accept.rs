@@ -3,14 +3,17 @@
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::cordon::failed;
 use super::cordon::node_patch::Patch;
+use super::cordon::{failed, results};
 use super::gates::stops;
 use super::needs::selection::{fault_on, selects};
 use super::node_record::health::faults;
+use super::node_record::recovery::Recovered;
+use super::node_record::size;
 use super::stored::claims::Claim;
 use super::stored::keepers::{self, Keeper, is_about_to_reboot};
 use super::stored::record::{Baseline, Failure, FailureKind, NodeRecord, Reach, State};
+use super::stored::seconds::as_stored;
 use crate::api::{DrainPlan, Message, NodeStage, WaitFor, compose, names};
 use crate::cluster::Node;
 
@@ -34,6 +37,7 @@ impl Acceptance {
         let is_returning = awaited.is_some();
         let problem = awaited.map(Message::from).or_else(|| problem(plan, node, &record))?;
         record.accepted = true;
+        record.resize = size::accepted(node, &record, as_stored(now).0).or(record.resize);
         let (effect, patch) = if let Some(claim) = Claim::on(node).filter(|_| !is_returning) {
             (format!("it cannot be accepted while {} works on it", claim.plan), None)
         } else if is_returning {
@@ -44,7 +48,7 @@ impl Acceptance {
             record.failure =
                 record.failure.map(|failure| Failure { baseline: record.baseline.clone(), ..failure });
             (
-                "the plan no longer waits for its pods, devices and conditions".to_owned(),
+                "the plan no longer waits for its pods, resources and conditions".to_owned(),
                 Some(store(node, &record)),
             )
         } else {
@@ -65,7 +69,9 @@ fn awaited_pods(plan: &DrainPlan, node: &Node) -> Option<String> {
 
 fn problem(plan: &DrainPlan, node: &Node, record: &NodeRecord) -> Option<Message> {
     if let Some(failure) = record.failure.as_ref().filter(|it| stops::applies(plan, node, Some(record), it)) {
-        let now = if failure.kind == Some(FailureKind::RolledBack) {
+        let now = if record.came_back_late(node) {
+            "it came back late, with the same kernel; "
+        } else if failure.kind == Some(FailureKind::RolledBack) {
             "it is back on its earlier version; "
         } else if failure.stable.is_some() || failure.healthy_since.is_some() {
             "it is healthy now; "
@@ -89,7 +95,11 @@ fn end_stop<'n>(
     record.soaks.values_mut().for_each(|soak| soak.passed = true);
     let failure = record.failure.take();
     if !node.unschedulable {
-        return ("it stays in service".to_owned(), store(node, &record));
+        let mut patch = store(node, &record);
+        if let Some(failure) = failure {
+            results::forget_return(&mut patch, node, &failure.plan);
+        }
+        return ("it stays in service".to_owned(), patch);
     }
     if let Some(why) = reason_for_cordon(plans, node, &record, failure.as_ref()) {
         record.failure =
@@ -100,7 +110,7 @@ fn end_stop<'n>(
         Some(keeper) => format!("it stays cordoned, because {keeper}"),
         None => "it is uncordoned".to_owned(),
     };
-    (effect, failed::without_failure(node, &record, now))
+    (effect, failed::without_failure(node, &Recovered { record, is_by_itself: false }, now))
 }
 
 fn reason_for_cordon(

@@ -27,6 +27,9 @@ use crate::cluster::{BudgetKey, Cluster, Node, Pod, Text};
 use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
 
+/// A waiting plan reports a problem that has lasted for so long. A reboot or a new node takes less time.
+const LASTING: jiff::SignedDuration = jiff::SignedDuration::from_mins(10);
+
 /// What all plans share in one decision. The fields up to `now` are its input, which no plan changes.
 pub struct Context<'a> {
     pub cluster: &'a Cluster,
@@ -57,6 +60,8 @@ pub struct Found {
     pub abandoned_orders: Vec<Text>,
     /// The nodes that were left cordoned without a result, by the name of their plan.
     pub unfinished: HashMap<String, Vec<Text>>,
+    /// Those of them that have booted since, and whether their check has passed.
+    pub booted: BTreeMap<Text, bool>,
     /// How many pods are expected back with machines whose Node has vanished, by their key in the status.
     pub vanished_pods: HashMap<String, i32>,
     /// How many members the control plane had when the runs in progress started.
@@ -275,6 +280,17 @@ impl<'a> Context<'a> {
     pub fn is_before(&self, at: Timestamp) -> bool {
         self.wake(at);
         self.now < at
+    }
+
+    /// Whether a problem that began at this time is too old to count as a passing one.
+    pub fn has_lasted(&self, since: Timestamp) -> bool {
+        after(since, LASTING) <= self.now
+    }
+
+    /// Whether a failed node came back after its deadline, with the same kernel.
+    pub fn came_back_late(&self, name: &str) -> bool {
+        let known = self.cache.records.all.get(name).zip(self.cluster.node(name));
+        known.is_some_and(|(record, node)| record.came_back_late(node))
     }
 
     /// Asks for a decision at an instant, if that is in the future.

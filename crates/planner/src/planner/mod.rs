@@ -56,6 +56,7 @@ pub use report::nodes::{
     Audit, Blocker as NodeBlocker, LastMaintenance, NodeReport, PastFailure, last_success,
 };
 pub use report::notice::Notice;
+pub use report::unplanned::Unplanned;
 pub use stored::claims::Claim;
 pub use stored::marks::Mark;
 #[doc(hidden)]

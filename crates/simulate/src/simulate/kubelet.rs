@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use super::components::{Kubelet, PodState, PodStep, WorkStep};
 use super::setup::Delay;
 use super::state::{Event, WorldState};
+use super::store::whole_second;
 use crate::api::{NodePhase, NodeStatus};
 use crate::cluster::{Node, Pod, PodKey, PodPhase, Running, Taint, Text};
 
@@ -35,6 +36,7 @@ pub(super) fn go_down(world: &mut WorldState, name: &str, away: Duration, step: 
 pub(super) fn comes_back(world: &mut WorldState, node: &Node, upgraded: bool, well: Delay) {
     world.boots += 1;
     let boot = format!("boot-{}", world.boots + 1);
+    let now = whole_second(world.now);
     let at_once = well == Delay::After(Duration::ZERO);
     let version =
         upgraded.then(|| target_version(world, &node.name).unwrap_or_else(|| format!("v1.38.0-{boot}")));
@@ -51,6 +53,7 @@ pub(super) fn comes_back(world: &mut WorldState, node: &Node, upgraded: bool, we
         }
         if !at_once {
             node.ready = "False".into();
+            node.unready_since = Some(now);
         }
     });
     if let (Delay::After(wait), false) = (well, at_once) {
@@ -220,6 +223,7 @@ pub(super) fn revive_as(world: &mut WorldState, node: &Text, more: impl FnOnce(&
     }
     world.store.edit_node(node, |node| {
         node.ready = "True".into();
+        node.unready_since = None;
         node.taints.retain(|taint| ![UNREACHABLE, NOT_READY].contains(&&*taint.key));
         more(node);
     });
@@ -252,6 +256,7 @@ pub(super) fn unreachable(world: &mut WorldState, node: &Text, since: Timestamp,
     }
     world.store.edit_node(node, |node| {
         node.ready = "Unknown".into();
+        node.unready_since = Some(whole_second(now));
         let taint = Taint { key: UNREACHABLE.into(), value: Text::default(), effect: "NoExecute".into() };
         node.taints.push(taint);
     });

@@ -52,7 +52,7 @@ mod world;
 
 pub use call::CallKind;
 #[cfg(any(test, feature = "faults"))]
-pub use faults::{CallFault, DrainPolicy, Longhorn, PlanEdit, ScenarioStep, StorageNode, Update};
+pub use faults::{CallFault, DrainPolicy, Longhorn, NewPods, PlanEdit, ScenarioStep, StorageNode, Update};
 pub use load::PodTimes;
 pub(crate) use new_nodes::NEW_NODE;
 pub use process::{Process, Stream};

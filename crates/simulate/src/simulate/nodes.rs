@@ -7,7 +7,7 @@ use super::kubelet::{add_kubelet, go_down};
 use super::setup::{NodeSetup, labels};
 use super::state::WorldState;
 use super::store::whole_second;
-use crate::api::names;
+use crate::api::{Capacity, names};
 use crate::cluster::{Cordon, Node, Text};
 
 /// Creates a node with its kubelet.
@@ -27,7 +27,9 @@ pub(super) fn add_node(world: &mut WorldState, setup: &NodeSetup) {
         unschedulable: setup.cordoned,
         taints: Vec::new(),
         allocatable: setup.allocatable.clone(),
+        capacity: Capacity::default(),
         ready: "True".into(),
+        unready_since: None,
         pressure: Box::default(),
         maintenance: BTreeMap::new(),
         conditions: Box::default(),

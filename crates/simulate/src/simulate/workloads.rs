@@ -72,7 +72,7 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
         owner,
         template_labels: labels(&setup.template.labels),
         replica_failure: None,
-        ordinals: Ordinals::default(),
+        ordinals: Ordinals { start: 0, parallel: setup.kind == OwnerKind::StatefulSet { parallel: true } },
         surge: Surge {
             allowed: kind == WorkloadKind::Deployment,
             extra_replica: false,
@@ -279,6 +279,10 @@ fn keep_on_nodes(world: &mut WorldState, key: &str, pods: &[Arc<Pod>]) {
 }
 
 fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Option<Text>) {
+    #[cfg(any(test, feature = "faults"))]
+    if super::faults::refuses_new_pod(world, key) {
+        return;
+    }
     let now = world.now;
     let Some(owner) = world.owners.get_mut(key) else { return };
     let placed = usize::try_from(owner.created).ok().and_then(|number| owner.setup.placed.get(number));
@@ -289,6 +293,7 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
     let drawn = name.is_none();
     let name = name.map_or_else(|| format!("{of}-{:03}", owner.created), ToOwned::to_owned);
     let is_job = owner.setup.kind == OwnerKind::Job;
+    let job = is_job.then(|| owner.setup.name.clone());
     let instance = owner.instances.iter().find(|pod| *pod.name == name);
     if let Some(model) = instance.or(owner.model.as_ref()) {
         let mut pod = like(model, &name, world.store.new_uid(&name), now);
@@ -305,7 +310,7 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         uid: world.store.new_uid(&name),
         created: Some(whole_second(now)),
         generation: 1,
-        labels: labels(&template.labels),
+        labels: labels(&template.labels).with(names::JOB_NAME, job.as_deref()),
         node,
         phase: PodPhase::Pending,
         ready: false,
@@ -345,6 +350,8 @@ fn add_pod(world: &mut WorldState, key: &str, mut pod: Pod, template: Arc<Templa
     pod.labels = with_role(world, key, pod.labels);
     world.count_step();
     world.pods.insert(pod.uid.clone(), PodState::new(template, Some(key.to_owned())));
+    #[cfg(any(test, feature = "faults"))]
+    super::faults::spoil_new_pod(world, key, &mut pod);
     world.store.put_pod(pod);
 }
 

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use drainplan_model::api::{DrainPlan, ImpactKind};
+use drainplan_model::api::{DrainPlan, ImpactKind, Problem};
 use drainplan_model::cluster::Pod;
 use drainplan_planner::planner::{Settings, impact_as_problems};
 use drainplan_simulate::simulate::{
@@ -60,14 +60,7 @@ pub fn compare(first: u64, clusters: u64) -> Result<String, String> {
 
 /// Returns the cause for each workload of the impact `WorkloadDown`, by namespace and name.
 fn named(world: &World, plan: &DrainPlan) -> BTreeMap<String, String> {
-    let mut cluster = world.store().cluster().clone();
-    // A real status shows how long a pod has needed to start.
-    for pod in world.store().pods().filter(|pod| pod.ready) {
-        let took = i64::from(pod.running.ready_since) - pod.created.expect("a time").as_second();
-        cluster.apply_pod(Pod { startup_seconds: u16::try_from(took).ok(), ..Pod::clone(pod) });
-    }
-    let nodes = plan.spec.nodes.names.iter().map(String::as_str);
-    let problems = impact_as_problems(&cluster, &plan.spec, nodes, &Settings::default(), world.now());
+    let problems = impact(world, plan);
     let down = problems.iter().filter(|problem| problem.reason == ImpactKind::WorkloadDown.as_str());
     let parts = |object: &String| {
         let (_kind, rest) = object.split_once(' ')?;
@@ -75,6 +68,18 @@ fn named(world: &World, plan: &DrainPlan) -> BTreeMap<String, String> {
         Some((key.to_owned(), cause.to_owned()))
     };
     down.flat_map(|problem| &problem.objects).filter_map(parts).collect()
+}
+
+/// Returns the impact of a plan with named nodes.
+pub fn impact(world: &World, plan: &DrainPlan) -> Vec<Problem> {
+    let mut cluster = world.store().cluster().clone();
+    // A real status shows how long a pod has needed to start.
+    for pod in world.store().pods().filter(|pod| pod.ready) {
+        let took = i64::from(pod.running.ready_since) - pod.created.expect("a time").as_second();
+        cluster.apply_pod(Pod { startup_seconds: u16::try_from(took).ok(), ..Pod::clone(pod) });
+    }
+    let nodes = plan.spec.nodes.names.iter().map(String::as_str);
+    impact_as_problems(&cluster, &plan.spec, nodes, &Settings::default(), world.now())
 }
 
 /// Runs the plan to its end, and returns the workloads that have lost all their Ready pods at some moment.

@@ -29,6 +29,7 @@ mod invariants;
 mod kubectl;
 mod maintenance;
 mod operators;
+mod outages;
 mod outlook;
 mod overnight;
 #[cfg(feature = "planted")]
@@ -125,6 +126,9 @@ fn main() -> ExitCode {
     }
     if let Some(clusters) = number("IMPACTS") {
         return report(&impacts::compare(seed, clusters));
+    }
+    if let Some(clusters) = number("OUTAGES") {
+        return report(&outages::run(seed, clusters));
     }
     // Runs both parts, unless the environment selects one.
     let (steps, clusters) = match (number("STEPS"), number("CLUSTERS")) {

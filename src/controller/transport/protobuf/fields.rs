@@ -120,6 +120,7 @@ const SPEC: &[Field] = &[
         One(Message(&[field(1, "limits", Map(Quantity)), field(2, "requests", Map(Quantity))])),
     ),
     field(43, "schedulingGroup", One(Message(&[]))),
+    field(44, "evictionResponders", List(Message(&[field(1, "name", One(Text))]))),
     field(45, "podNetwork", One(Text)),
 ];
 
@@ -221,9 +222,12 @@ const CONTAINER_STATUS: &[Field] = &[
         One(Message(&[
             field(1, "waiting", One(Message(&[field(1, "reason", One(Text))]))),
             field(2, "running", One(Message(&[field(1, "startedAt", One(Time))]))),
-            field(3, "terminated", One(Message(&[field(6, "finishedAt", One(Time))]))),
+            field(3, "terminated", One(Message(TERMINATED))),
         ])),
     ),
+    field(3, "lastState", One(Message(&[field(3, "terminated", One(Message(TERMINATED)))]))),
     field(5, "restartCount", One(Number)),
     field(11, "resources", One(Message(RESOURCES))),
 ];
+
+const TERMINATED: &[Field] = &[field(5, "startedAt", One(Time)), field(6, "finishedAt", One(Time))];

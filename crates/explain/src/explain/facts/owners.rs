@@ -114,7 +114,11 @@ pub fn surplus(cluster: &Cluster, namespace: &Text, owner: &OwnerRef) -> Option<
 }
 
 /// The pods of an owner that are neither finished nor terminating, whatever budget selects them.
-fn alive<'a>(cluster: &'a Cluster, namespace: &'a Text, owner: &str) -> impl Iterator<Item = &'a Arc<Pod>> {
+pub fn alive<'a>(
+    cluster: &'a Cluster,
+    namespace: &'a Text,
+    owner: &str,
+) -> impl Iterator<Item = &'a Arc<Pod>> {
     let here = cluster.pods_of(owner).filter(move |pod| pod.namespace == *namespace);
     here.filter(|pod| !pod.finished() && !pod.terminating())
 }
@@ -158,7 +162,7 @@ pub fn of_budget<'a>(cluster: &'a Cluster, budget: &'a Pdb) -> (Vec<Owner<'a>>, 
 }
 
 /// Returns the Deployment of a ReplicaSet, and any other owner itself: what people have written.
-fn top<'a>(cluster: &'a Cluster, reference: &'a OwnerRef) -> (&'a OwnerRef, Option<&'a Workload>) {
+pub fn top<'a>(cluster: &'a Cluster, reference: &'a OwnerRef) -> (&'a OwnerRef, Option<&'a Workload>) {
     let workload = cluster.workload(&reference.uid).map(AsRef::as_ref);
     let above = workload.and_then(|workload| workload.owner.as_deref());
     match above.and_then(|above| cluster.workload(&above.uid).map(|deployment| (above, deployment))) {
@@ -181,7 +185,7 @@ pub fn with_parent(cluster: &Cluster, owner: &OwnerRef) -> String {
 }
 
 /// Returns how many pods an owner wants, where that is known.
-fn replicas(cluster: &Cluster, owner: &OwnerRef, workload: Option<&Workload>) -> Option<i32> {
+pub fn replicas(cluster: &Cluster, owner: &OwnerRef, workload: Option<&Workload>) -> Option<i32> {
     match (workload, cluster.scale(&owner.uid)) {
         (Some(workload), _) => Some(workload.lasting_replicas()),
         (None, Some(Scale::Replicas { replicas, .. })) => Some(*replicas),

@@ -78,6 +78,17 @@ pub fn awaited_to_create<'a>(cluster: &'a Cluster, workload: &'a Workload) -> Ve
     unhealthy.map(|(_, pod)| pod).collect()
 }
 
+/// Whether the StatefulSet of a pod would not create it again, because an earlier pod needs more than time.
+pub fn would_not_recreate(snapshot: &Snapshot<'_>, pod: &Pod) -> bool {
+    let workload = pod.owner.as_ref().and_then(|owner| snapshot.cluster.workload(&owner.uid));
+    let Some((ordered, own)) = workload.and_then(|set| Ordered::new(snapshot.cluster, set)).zip(ordinal(pod))
+    else {
+        return false;
+    };
+    let earlier = wanted(ordered.workload).start..own;
+    ordered.unhealthy().any(|(ordinal, other)| earlier.contains(&ordinal) && needs_help(snapshot, other))
+}
+
 /// Whether pods are missing and wait for others that need more than time.
 pub fn creates_none(snapshot: &Snapshot<'_>, workload: &Workload) -> bool {
     awaited_to_create(snapshot.cluster, workload).into_iter().any(|pod| needs_help(snapshot, pod))

@@ -3,6 +3,7 @@
 mod budget_numbers;
 pub mod case;
 mod exhausted;
+mod last_ready_pod;
 mod never_allows;
 mod one_at_a_time;
 mod operators;
@@ -24,7 +25,9 @@ use crate::cluster::RestartPolicy;
 use case::Case;
 pub use never_allows::{counts_no_pod, never_allows, overlapping_budgets};
 pub use operators::after_timeout;
-pub use plan::{DRAIN_LABEL, action, has_operator_rule, is_of_custom_daemon_set, treatment};
+pub use plan::{
+    DRAIN_LABEL, action, completion_limit, has_operator_rule, is_of_custom_daemon_set, treatment,
+};
 pub use returns_to_node::SKIP;
 pub use stale::unobserved_spec;
 pub use surge::{is_moved as is_moved_by_surge, unmoved_singleton};

@@ -1,8 +1,9 @@
 //! Pods that no budget selects, when the plan evicts those of one owner one by one.
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::case::Case;
+use super::last_ready_pod;
 use crate::api::{Outlook, Remedy, after, compose};
 use crate::budget::Cause;
 use crate::cluster::{Cluster, OwnerRef, Pod};
@@ -11,10 +12,20 @@ use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
 use crate::scheduler::is_tied_to;
 
-/// Another pod of the owner is missing, and still has time to be replaced.
+/// Another pod of the owner is missing. It still has time to be replaced, or this pod is the last one that works.
 pub fn awaiting_replacement(case: &Case<'_, '_>) -> Option<Explanation> {
-    let Awaited { owner, until, pod } = awaited(case)?;
     let wait = case.policy.one_at_a_time()?;
+    if case.treatment != Treatment::Evict
+        || case.verdict.cause != Cause::NoBudget
+        || case.snapshot.memory.evictions.is_in_flight(&case.pod.uid)
+    {
+        return None;
+    }
+    let awaited = awaited(case, wait.value());
+    if let Some(kept) = last_ready_pod::explain(case, awaited.is_some()) {
+        return Some(kept);
+    }
+    let Awaited { owner, until, pod } = awaited?;
     let awaited = match pod {
         Some(pod) if pod.terminating() || case.snapshot.memory.evictions.is_in_flight(&pod.uid) => {
             format!("the replacement of {}", messages::pod(pod))
@@ -44,17 +55,10 @@ struct Awaited<'c> {
     pod: Option<&'c Pod>,
 }
 
-fn awaited<'c>(case: &'c Case<'_, '_>) -> Option<Awaited<'c>> {
-    let wait = case.policy.one_at_a_time()?.value();
+fn awaited<'c>(case: &'c Case<'_, '_>, wait: SignedDuration) -> Option<Awaited<'c>> {
     let cluster = case.snapshot.cluster;
     let pod = case.pod;
     let evictions = &case.snapshot.memory.evictions;
-    if case.treatment != Treatment::Evict
-        || case.verdict.cause != Cause::NoBudget
-        || evictions.is_in_flight(&pod.uid)
-    {
-        return None;
-    }
     let owner = pod.owner.as_deref()?;
     let overdue_at = |at: Timestamp| after(at, wait);
     let mut latest: Option<Awaited<'c>> = None;

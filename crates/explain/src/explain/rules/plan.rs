@@ -6,17 +6,17 @@ use jiff::SignedDuration;
 
 use super::case::Case;
 use crate::api::{
-    Eviction, Message, Outlook, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Remedy,
-    RemedyKind, after, compose, names,
+    Eviction, Message, Outlook, PlanDuration, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector,
+    Remedy, RemedyKind, after, compose, names,
 };
-use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, System, Text};
+use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, Protection, RestartPolicy, System, Text};
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
 use crate::explain::snapshot::Snapshot;
 
 /// The label that says how a drain treats a pod (Cluster API).
-pub const DRAIN_LABEL: &str = "cluster.x-k8s.io/drain";
+pub const DRAIN_LABEL: &str = names::DRAIN;
 
 /// Returns the action for a pod, and its order.
 pub fn action(snapshot: Snapshot<'_>, pod: &Pod, policy: &PodPolicy) -> (PodAction, i32) {
@@ -25,23 +25,39 @@ pub fn action(snapshot: Snapshot<'_>, pod: &Pod, policy: &PodPolicy) -> (PodActi
         // An eviction would fail the Job of a plan, and the logs of a finished one are still needed.
         return (if pod.finished() { PodAction::Skip } else { PodAction::AwaitCompletion }, 0);
     }
-    if let Some(rule) = rule(cluster, pod, policy) {
-        return (rule.action, rule.order.unwrap_or(0));
-    }
-    let action = match pod.labels.get(DRAIN_LABEL).map(AsRef::as_ref) {
+    let (action, order) = match rule(cluster, pod, policy) {
+        Some(rule) => (rule.action, rule.order.unwrap_or(0)),
+        None => (action_without_rule(cluster, pod), 0),
+    };
+    let is_awaited = action == PodAction::Evict && asks_to_complete(pod, policy);
+    (if is_awaited { PodAction::AwaitCompletion } else { action }, order)
+}
+
+fn action_without_rule(cluster: &Cluster, pod: &Pod) -> PodAction {
+    match pod.labels.get(DRAIN_LABEL).map(AsRef::as_ref) {
         Some("skip") => PodAction::Skip,
         Some("wait-completed") => PodAction::AwaitCompletion,
         // Where a budget selects the pod, the eviction is how it has its say.
         _ if belongs_to_its_node(pod) && cluster.budgets_of(pod).next().is_none() => PodAction::Skip,
         _ => PodAction::Evict,
-    };
-    (action, 0)
+    }
 }
 
 /// Whether a rule says that an operator moves a pod.
 #[must_use]
 pub fn has_operator_rule(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> bool {
     rule(cluster, pod, policy).is_some_and(|rule| rule.action == PodAction::AwaitOperator)
+}
+
+/// Returns for how long a rule waits until a pod has finished, if the pod is evicted afterwards.
+#[must_use]
+pub fn completion_limit<'p>(cluster: &Cluster, pod: &Pod, policy: &'p PodPolicy) -> Option<&'p PlanDuration> {
+    rule(cluster, pod, policy)?.completion_limit().filter(|_| !asks_to_complete(pod, policy))
+}
+
+/// Whether a pod has the annotation for which cluster-autoscaler waits until it has finished, and the plan honours that.
+fn asks_to_complete(pod: &Pod, policy: &PodPolicy) -> bool {
+    policy.honors_protection() && pod.protection.as_ref().is_some_and(|it| it.ends_on_completion())
 }
 
 /// Returns the first rule that matches a pod.
@@ -150,6 +166,22 @@ pub fn protected(case: &Case<'_, '_>) -> Option<Explanation> {
         return None;
     }
     let protection = pod.protection.as_ref()?;
+    if protection.is_by_responder() {
+        return Some(Explanation {
+            outlook: Outlook::NeverClears,
+            message: compose!(
+                "{} names {}, which expects to move this pod itself. An eviction would pass over that responder, so the plan treats the \
+                 pod as protected (spec.pods.protected: Honor).",
+                Protection::RESPONDERS,
+                messages::quote(&protection.value)
+            ),
+            remedy: Remedy::other(
+                "let the responder move the pod, for example with an EvictionRequest, or set spec.pods.protected: Ignore in the plan, \
+                 which evicts all protected pods on its nodes",
+            )
+            .or_edit_plan(),
+        });
+    }
     let annotation = format!("{}: {}", protection.annotation, messages::quote(&protection.value));
     // The pod template of a Job cannot be changed.
     let has_template = pod.owner.as_ref().is_some_and(|owner| &*owner.kind != "Job");
@@ -268,8 +300,10 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
             )),
         });
     }
-    let rule = rule(case.snapshot.cluster, pod, case.policy);
-    if let Some(limit) = rule.and_then(PodRule::completion_limit) {
+    if let Some(protection) = pod.protection.as_ref().filter(|_| asks_to_complete(pod, case.policy)) {
+        return Some(awaited_by_annotation(pod, protection));
+    }
+    if let Some(limit) = completion_limit(case.snapshot.cluster, pod, case.policy) {
         return Some(Explanation {
             outlook: Outlook::WillClear,
             message: compose!(
@@ -307,4 +341,25 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
             remedy: Remedy::wait("nothing to change: wait until the pod has finished; to evict it now, change the rule or the label").or_edit_plan(),
         }
     })
+}
+
+fn awaited_by_annotation(pod: &Pod, Protection { annotation, value, .. }: &Protection) -> Explanation {
+    let waits = format!(
+        "The annotation {annotation}: {} asks to wait until this pod has finished, and the plan honours that (spec.pods.protected: Honor)",
+        messages::quote(value)
+    );
+    let evict = "remove the annotation from this pod, or set spec.pods.protected: Ignore in the plan";
+    if pod.restart_policy == RestartPolicy::Always {
+        return Explanation {
+            outlook: Outlook::NeverClears,
+            message: compose!("{waits}. It never finishes: restartPolicy Always restarts its containers."),
+            remedy: Remedy::other(evict).or_edit_plan(),
+        };
+    }
+    let remedy = format!("nothing to change: wait until the pod has finished; to evict it now, {evict}");
+    Explanation {
+        outlook: Outlook::MayClear,
+        message: compose!("{waits}."),
+        remedy: Remedy::wait(remedy).or_edit_plan(),
+    }
 }

@@ -126,8 +126,12 @@ fn messages_say_since_when_a_pod_is_not_ready() {
         unready(ContainerTrouble::default()).whole(),
         "web-1 on node-a (not Ready since 2026-12-01T09:58:30Z)",
     );
-    let looping =
-        ContainerTrouble { restarts: 5, waiting: Some("CrashLoopBackOff".into()), unready_since: None };
+    let looping = ContainerTrouble {
+        restarts: 5,
+        waiting: Some("CrashLoopBackOff".into()),
+        unready_since: None,
+        previous_run: None,
+    };
     let ails = "web-1 on node-a (CrashLoopBackOff, 5 restarts, not Ready since 2026-12-01T09:58:30Z)";
     says(unready(looping).whole(), ails);
 }

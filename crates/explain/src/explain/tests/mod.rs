@@ -118,7 +118,8 @@ impl World {
         self.change(name, |pod| {
             (pod.ready, pod.created) = (false, Some(ago(seconds)));
             let (waiting, unready_since) = (Some("ContainerCreating".into()), Some(ago(seconds)));
-            pod.trouble = Some(Box::new(ContainerTrouble { restarts: 0, waiting, unready_since }));
+            pod.trouble =
+                Some(Box::new(ContainerTrouble { restarts: 0, waiting, unready_since, previous_run: None }));
         })
     }
 

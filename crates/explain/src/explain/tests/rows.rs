@@ -5,6 +5,7 @@
 mod table;
 
 use super::*;
+use crate::cluster::RestartPolicy;
 use table::{Row, Said};
 
 /// Lets the plan move pods with an extra replica, and makes one replica of the Deployment such an extra one.
@@ -25,11 +26,35 @@ fn just_written(mut world: World) -> World {
     world
 }
 
+/// Returns a Deployment with two replicas and no budget, whose pods leave one at a time.
+fn one_at_a_time() -> World {
+    let mut world = World::new().deployment("web", 2);
+    world.policy = serde_json::from_value(serde_json::json!({"unbudgeted": "OneAtATime"})).unwrap();
+    world
+}
+
+/// Returns the pod `web-0`, protected as its JSON says.
+fn protected(changes: &serde_json::Value, restart_policy: RestartPolicy) -> World {
+    let mut json = serde_json::json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "shop", "name": "web-0"}});
+    json_patch::merge(&mut json, changes);
+    let mut files = crate::cluster::Files::default();
+    files.add_object_of("pod.json", 1, &json.to_string());
+    let protection = files.finish().0.pods().next().unwrap().protection.clone();
+    World::new()
+        .stateful_set("web", 1)
+        .change("web-0", |pod| (pod.protection, pod.restart_policy) = (protection, restart_policy))
+}
+
 /// For each row a world and its waiting pod.
 fn worlds() -> Vec<(&'static str, World, &'static str)> {
     let web = || World::new().deployment("web", 3).budget("web", "maxUnavailable: 1");
     let creating = || World::new().deployment("web", 2).creating("web-7d-1", 40);
+    let on_completion = serde_json::json!({"metadata": {"annotations": {"cluster-autoscaler.kubernetes.io/safe-to-evict": "on-completion"}}});
+    let responders = serde_json::json!({"spec": {"evictionResponders": [{"name": "imperative-eviction.k8s.io/evictor"}, {"name": "example.com/migrate"}]}});
     vec![
+        ("Protected/NeverClears/responder", protected(&responders, RestartPolicy::Always), "web-0"),
+        ("AwaitingCompletion/MayClear/annotation", protected(&on_completion, RestartPolicy::Never), "web-0"),
+        ("AwaitingReplacement/MayClear", one_at_a_time().crashing("web-7d-1"), "web-7d-0"),
         (
             "BudgetRefused/MayClear/negative",
             web().change_budget(|budget| budget.status.disruptions_allowed = -1),

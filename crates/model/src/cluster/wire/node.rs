@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use smol_str::SmolStr;
 
-use crate::api::names;
+use crate::api::{Capacity, names};
 use crate::cluster::interner::Interner;
 use crate::cluster::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, Taint, Text};
 
@@ -52,6 +52,8 @@ struct Status {
     conditions: Vec<Condition>,
     #[serde(deserialize_with = "or_default")]
     allocatable: Amounts,
+    #[serde(deserialize_with = "or_default")]
+    capacity: Amounts,
     #[serde(deserialize_with = "or_default")]
     node_info: NodeInfo,
     #[serde(deserialize_with = "or_default")]
@@ -129,6 +131,8 @@ impl WireNode {
         let is_mark = |key: &str| [names::DO_NOT_DISRUPT, names::SCALE_DOWN_DISABLED].contains(&key);
         let ours = metadata.annotations.kept.iter().filter(|(key, _)| key.starts_with(OURS) || is_mark(key));
         let annotations = ours.map(|(key, value)| (interner.text(key), value.as_str().into())).collect();
+        let unready = condition(&status.conditions, "Ready").filter(|found| found.status != "True");
+        let capacity = status.capacity.read(interner);
         let mut node = Node {
             name: interner.text(&metadata.name),
             uid: metadata.uid("Node"),
@@ -142,6 +146,11 @@ impl WireNode {
             taints,
             allocatable: status.allocatable.read(interner),
             ready: interner.text(ready),
+            unready_since: unready.and_then(|found| found.since),
+            capacity: Capacity {
+                cpus: capacity.amount("cpu") / 1000,
+                memory: capacity.amount("memory") / 1000,
+            },
             pressure,
             maintenance,
             conditions,

@@ -61,6 +61,8 @@ struct Spec {
     resources: Required,
     #[serde(deserialize_with = "or_default")]
     overhead: Amounts,
+    #[serde(deserialize_with = "or_default")]
+    eviction_responders: Vec<Responder>,
     termination_grace_period_seconds: Option<i64>,
     #[serde(deserialize_with = "or_default")]
     priority: i32,
@@ -80,6 +82,16 @@ struct Spec {
     pod_network: SmolStr,
     #[serde(deserialize_with = "or_default")]
     security_context: SecurityContext,
+}
+
+/// The eviction responder of Kubernetes itself, which only calls the Eviction API.
+const PLAIN_EVICTOR: &str = "imperative-eviction.k8s.io/evictor";
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct Responder {
+    #[serde(deserialize_with = "or_default")]
+    name: SmolStr,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -179,6 +191,8 @@ struct Container {
     #[serde(deserialize_with = "or_default")]
     state: State,
     #[serde(deserialize_with = "or_default")]
+    last_state: State,
+    #[serde(deserialize_with = "or_default")]
     resources: Required,
 }
 
@@ -200,6 +214,8 @@ struct WireRunning {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 struct Terminated {
+    #[serde(deserialize_with = "time")]
+    started_at: Option<Timestamp>,
     #[serde(deserialize_with = "time")]
     finished_at: Option<Timestamp>,
 }
@@ -227,6 +243,13 @@ impl Status {
 }
 
 impl Container {
+    /// Returns for how many seconds it ran before its last restart. A container that could not start has begun in 1970.
+    fn previous_run(&self) -> Option<i64> {
+        let Terminated { started_at, finished_at } = self.last_state.terminated.as_ref()?;
+        let (start, end) = started_at.zip(*finished_at)?;
+        Some(if start.as_second() > 0 { end.duration_since(start).as_secs() } else { 0 })
+    }
+
     /// Whether the container had surely ended at the given time of the API server.
     fn had_ended(&self, at: Timestamp) -> bool {
         let finished = self.state.terminated.as_ref().and_then(|terminated| terminated.finished_at);
@@ -305,7 +328,7 @@ impl WirePod {
                 None => (!spec.node_name.is_empty()).then(|| interner.text(&spec.node_name)),
             },
             placement,
-            protection: protection(&metadata, status.start_time, interner),
+            protection: protection(&metadata, &spec.eviction_responders, status.start_time, interner),
             phase: phase(&status.phase),
             ready,
             startup_seconds,
@@ -346,14 +369,21 @@ fn start(spec: &Spec, status: &Status) -> Option<(u16, Start)> {
     Some((until(ready), Start::new(ready, least, probes().map(Probe::period).max().unwrap_or(0))))
 }
 
-/// Returns the first annotation that asks tools not to move the pod. Other values mean nothing to these tools.
-fn protection(metadata: &Meta, since: Option<Timestamp>, interner: &mut Interner) -> Option<Box<Protection>> {
+/// Returns what asks tools not to move the pod for the longest time. Other values of the annotations mean nothing to these tools.
+fn protection(
+    metadata: &Meta,
+    responders: &[Responder],
+    since: Option<Timestamp>,
+    interner: &mut Interner,
+) -> Option<Box<Protection>> {
     let written = |key: &'static str| Some((key, metadata.annotations.kept.get(key)?.as_str()));
-    let (annotation, value, lasts) = match (written(names::DO_NOT_DISRUPT), written(SAFE_TO_EVICT)) {
-        (Some((key, "true")), _) | (_, Some((key, "false"))) => {
-            (key, if key == SAFE_TO_EVICT { "false" } else { "true" }, None)
-        }
-        (Some((key, value)), _) => {
+    let responder = responders.iter().map(|it| it.name.as_str()).find(|name| *name != PLAIN_EVICTOR);
+    let (annotation, value, lasts) = match (written(names::DO_NOT_DISRUPT), written(SAFE_TO_EVICT), responder)
+    {
+        (Some((key, value @ "true")), ..) | (_, Some((key, value @ "false")), _) => (key, value, None),
+        (.., Some(name)) => (Protection::RESPONDERS, name, None),
+        (_, Some((key, value @ Protection::ON_COMPLETION)), _) => (key, value, None),
+        (Some((key, value)), ..) => {
             (key, value, Some(go_duration::parse(value).filter(SignedDuration::is_positive)?))
         }
         _ => return None,
@@ -427,6 +457,10 @@ fn trouble(status: &Status, interner: &mut Interner) -> Option<Box<ContainerTrou
     let unready_since = unready.and_then(|ready| ready.since);
     (restarts > 0 || reason.is_some() || unready_since.is_some()).then(|| {
         let waiting = reason.filter(|reason| !reason.is_empty()).map(|reason| interner.text(reason));
-        Box::new(ContainerTrouble { restarts, waiting, unready_since })
+        let restarted = containers().filter(|container| container.restart_count > 0);
+        let latest =
+            restarted.max_by_key(|container| container.state.running.as_ref().map(|it| it.started_at));
+        let previous_run = latest.and_then(Container::previous_run);
+        Box::new(ContainerTrouble { restarts, waiting, unready_since, previous_run })
     })
 }

@@ -9,6 +9,7 @@ use crate::api::names;
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::decision::request::{NodeChange, Request};
+use crate::planner::node_record::recovery::Recovered;
 use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers::{self, Keeper};
 use crate::planner::stored::last_result::{Outcome, Record};
@@ -47,18 +48,19 @@ pub fn leave_cordoned(ctx: &Context<'_>, node: &Node, record: &NodeRecord) -> Re
 }
 
 /// Lifts the cordon of a node that has recovered, unless it has another keeper.
-pub fn lift(node: &Node, record: &NodeRecord, now: Timestamp) -> Request {
+pub fn lift(node: &Node, recovered: &Recovered, now: Timestamp) -> Request {
     let change = if other_keepers(node).is_empty() { NodeChange::Uncordon } else { NodeChange::Release };
-    without_failure(node, record, now).into_request(change)
+    without_failure(node, recovered, now).into_request(change)
 }
 
 /// Returns the patch that takes the failure from the keepers of a cordon, and stores a record.
-pub fn without_failure<'n>(node: &'n Node, record: &NodeRecord, now: Timestamp) -> Patch<'n> {
+pub fn without_failure<'n>(node: &'n Node, recovered: &Recovered, now: Timestamp) -> Patch<'n> {
+    let Recovered { record, is_by_itself } = recovered;
     let remaining = other_keepers(node);
     let mut patch = Patch::of(node);
     patch.remove_work(if record.holds_plans() { &marks::FOR_AUTOSCALERS } else { &[] });
     drop_other_keepers(&mut patch, node, &remaining);
-    results::end_failures(&mut patch, node, as_stored(now).0);
+    results::end_failures(&mut patch, node, as_stored(now).0, *is_by_itself);
     patch.annotate_json(names::MAINTENANCE, record);
     patch.set_cordon(!remaining.is_empty());
     patch

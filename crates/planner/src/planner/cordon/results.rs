@@ -28,7 +28,9 @@ pub fn end_keeping_out(patch: &mut Patch<'_>, node: &Node) {
 }
 
 /// Ends the records of failed maintenances. A plan that keeps the node cordoned by its spec goes on doing that.
-pub fn end_failures(patch: &mut Patch<'_>, node: &Node, now: Timestamp) {
+///
+/// A plan leaves a node alone for a day after its own work. A person who returns the node has not done that work.
+pub fn end_failures(patch: &mut Patch<'_>, node: &Node, now: Timestamp, is_by_itself: bool) {
     let mut records = all(node);
     for (plan, record) in &mut records {
         let names_plan = |key| node.annotations.get(key).is_some_and(|by: &Text| **by == **plan);
@@ -37,12 +39,21 @@ pub fn end_failures(patch: &mut Patch<'_>, node: &Node, now: Timestamp) {
         {
             *record = if names_plan(names::KEPT_CORDONED) {
                 Record::new(Outcome::KeptOut, now)
-            } else {
+            } else if is_by_itself {
                 Record::done(node, now)
+            } else {
+                Record::new(Outcome::Done, now)
             };
         }
     }
     if !records.is_empty() {
         patch.annotate_json(names::LAST_RESULT, &records);
+    }
+}
+
+/// Ends that day for a node which an earlier release has returned to service after a retry.
+pub fn forget_return(patch: &mut Patch<'_>, node: &Node, plan: &str) {
+    if let Some(record) = Record::on(node, plan).filter(|record| record.back.is_some()) {
+        patch.annotate(names::LAST_RESULT, &Record { back: None, ..record }.beside_others(node, plan));
     }
 }

@@ -181,13 +181,14 @@ impl JudgedPod {
         use Reason::{
             BudgetStale, BudgetUnhealthy, KubeletUnreachable, ReplacementMissing, TerminatingOverdue,
         };
-        let reason = self.judgement.wait.as_ref().map(|wait| wait.reason);
-        matches!(
-            reason,
-            Some(
+        let Some(wait) = self.judgement.wait.as_ref().filter(|_| !self.is_deleted_at_deadline) else {
+            return false;
+        };
+        wait.is_for_failed_replacement()
+            || matches!(
+                wait.reason,
                 BudgetStale | BudgetUnhealthy | KubeletUnreachable | ReplacementMissing | TerminatingOverdue
             )
-        ) && !self.is_deleted_at_deadline
     }
 
     /// Whether only its budget's numbers, or nothing, keeps the pod from being evicted.

@@ -18,6 +18,8 @@ pub struct Impact {
     pub unchecked_systems: BTreeSet<String>,
     pub sharing_members: BTreeSet<String>,
     pub awaiting_new_nodes: BTreeSet<String>,
+    pub preempted: BTreeSet<String>,
+    pub not_recreated: BTreeSet<String>,
 }
 
 impl Impact {
@@ -38,6 +40,8 @@ impl Impact {
         self.unchecked_systems.extend(other.unchecked_systems);
         self.sharing_members.extend(other.sharing_members);
         self.awaiting_new_nodes.extend(other.awaiting_new_nodes);
+        self.preempted.extend(other.preempted);
+        self.not_recreated.extend(other.not_recreated);
     }
 
     /// Returns one problem for each kind, with all its objects.
@@ -47,7 +51,9 @@ impl Impact {
         let any = |names: &BTreeSet<String>| (!names.is_empty()).then(|| names.iter().cloned().collect());
         let problems = [
             any(&self.unchecked_systems).map(impact::checks_missing),
+            any(&self.not_recreated).map(impact::pods_not_recreated),
             (!outages.is_empty()).then(|| impact::workloads_down(&outages)),
+            any(&self.preempted).map(impact::pods_preempted),
             any(&self.lost_work).map(impact::work_lost),
             any(&self.load_balancers).map(impact::load_balancer_targets),
             any(&self.sharing_members).map(impact::members_share_node),

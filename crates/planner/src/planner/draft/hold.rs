@@ -56,6 +56,8 @@ pub enum Ends {
 pub enum Moment {
     /// A preflight checks a node.
     Preflight,
+    /// The plan waits, and its node has passed the preflight. What would hold the node in the next run?
+    Rehearsal,
     /// The plan chooses its next nodes.
     Choice,
     /// The node is one of the next, and no slot is free. The answer only explains its wait.

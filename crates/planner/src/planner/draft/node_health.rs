@@ -27,8 +27,13 @@ impl NodeHealth {
             let state = state.nodes.get(&node.name);
             state.is_some_and(|state| state.phase == NodePhase::Maintenance && *state.uid == *node.uid)
         };
+        Self::among(cluster, spec, |node| !in_maintenance(node))
+    }
+
+    /// Checks the nodes that count.
+    pub fn among(cluster: &Cluster, spec: &DrainPlanSpec, counts: impl Fn(&Node) -> bool) -> Self {
         let all = cluster.node_count();
-        let unhealthy = cluster.unhealthy_nodes().filter(|node| !in_maintenance(node));
+        let unhealthy = cluster.unhealthy_nodes().filter(|node| counts(node));
         let unhealthy = unhealthy.map(|node| (node.name.clone(), problem(node))).collect();
         Self { unhealthy, all, limit: spec.max_unhealthy_nodes(all) }
     }

@@ -4,6 +4,7 @@ use jiff::SignedDuration;
 
 use crate::api::{Message, NodeReason, Outlook, Reason};
 use crate::cluster::Node;
+use crate::explain::Wait;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
@@ -68,8 +69,13 @@ fn protected(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods)
     let mut first = None;
     let mut count = 0;
     let timeout = draft.plan.spec.node_timeout();
+    // The protection also holds the eviction that follows the `atMost` of a rule.
+    let is_protected = |wait: &Wait| match wait.reason {
+        Reason::AwaitingCompletion => wait.outlook == Outlook::WillClear && draft.policy.honors_protection(),
+        reason => reason == Reason::Protected,
+    };
     for judged in &mut pods.pods {
-        let wait = judged.judgement.wait.as_ref().filter(|wait| wait.reason == Reason::Protected);
+        let wait = judged.judgement.wait.as_ref().filter(|wait| is_protected(wait));
         let Some((wait, until)) = wait.zip(judged.pod.protected_until()) else { continue };
         let leaves_in =
             (SignedDuration::from_secs(judged.pod.grace_seconds.into()) + MARGIN).min(timeout.value() / 2);

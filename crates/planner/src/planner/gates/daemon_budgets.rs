@@ -86,7 +86,7 @@ impl BudgetPods {
 /// Holds a node that a budget needs. The pods of nodes that went before it count as down already.
 pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
     let down = match moment {
-        Moment::Preflight | Moment::Choice => &BTreeSet::new(),
+        Moment::Preflight | Moment::Rehearsal | Moment::Choice => &BTreeSet::new(),
         Moment::Queue | Moment::Start => &ctx.taken.going_down,
         Moment::Maintenance => &ctx.taken.in_maintenance,
     };

@@ -35,7 +35,7 @@ use self::round::Round;
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
-use crate::planner::draft::hold::{Hold, Moment};
+use crate::planner::draft::hold::{Ends, Hold, Moment};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::order::precedence::Precedence;
 
@@ -71,23 +71,23 @@ struct Case<'c, 'a> {
 #[allow(clippy::enum_glob_use, reason = "a gate takes one line")]
 pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("signal", &[Choice], EachNode(|c| signal::hold(c.draft, c.node))),
-    Gate("held by others", &[Preflight, Choice, Maintenance], EachNode(|c| unavailable::held_by_others(c.draft, c.ctx, c.node, c.moment))),
+    Gate("held by others", &[Preflight, Rehearsal, Choice, Maintenance], EachNode(|c| unavailable::held_by_others(c.draft, c.ctx, c.node, c.moment))),
     Gate("maintainable", &[Preflight, Choice], EachNode(|c| maintainable::hold(c.draft, c.ctx, c.node))),
     Gate("blocked pods", &[Preflight, Choice], EachNode(|c| blocked_pods::hold(c.draft, c.ctx, c.node, &mut c.pods))),
-    Gate("clock", &[Queue, Start], EachNode(|c| clock::hold(c.ctx))),
+    Gate("clock", &[Rehearsal, Queue, Start], EachNode(|c| clock::hold(c.ctx))),
     Gate("bad update", &[Queue, Start, Maintenance], EachNode(|c| stops::hold(c.draft, c.ctx, c.node))),
     Gate("control plane", &[Preflight, Queue, Start, Maintenance], EachNode(|c| control_plane::hold(c.draft, c.ctx, c.node))),
     Gate("version skew", &[Preflight, Queue, Start], EachNode(|c| version_skew::hold(c.draft, c.ctx, c.node, c.round.member.as_ref(), c.moment))),
-    Gate("earlier work", &[Queue, Start], EachNode(|c| c.round.earlier_work(c.draft, c.ctx, c.node))),
+    Gate("earlier work", &[Rehearsal, Queue, Start], EachNode(|c| c.round.earlier_work(c.draft, c.ctx, c.node, c.moment))),
     Gate("canary", &[Queue, Start], EachNode(|c| canary::hold(c.draft, c.ctx, c.node))),
     Gate("topology", &[Queue, Start], EachNode(|c| domain::hold(c.draft, c.ctx, c.node, &c.round.in_progress))),
-    Gate("cordon limits", &[Queue, Start], EachNode(|c| slots::cordon_limits(c.draft, c.ctx, c.node, &c.round.in_progress))),
-    Gate("node health", &[Queue, Start], EachNode(|c| c.draft.findings.health.hold(c.node).filter(|_| !stops::is_repair(c.draft, c.ctx, c.node)))),
+    Gate("cordon limits", &[Rehearsal, Queue, Start], EachNode(|c| slots::cordon_limits(c.draft, c.ctx, c.node, &c.round.in_progress))),
+    Gate("node health", &[Rehearsal, Queue, Start], EachNode(|c| c.draft.findings.health.hold(c.node).filter(|_| !stops::is_repair(c.draft, c.ctx, c.node)))),
     Gate("replacements", &[Queue, Start], EachNode(|c| c.round.replacements.hold(c.draft, c.ctx, c.node))),
     Gate("DaemonSet budgets", &[Preflight, Start, Maintenance], EachNode(|c| daemon_budgets::hold(c.draft, c.ctx, c.node, c.moment))),
     Gate("status size", &[Start], EachNode(|c| c.round.space_in_status(c.draft, c.ctx, c.node))),
     Gate("stranded pods", &[Preflight], EachNode(|c| blocked_pods::without_room(c.draft, c.ctx, c.node, c.pods.as_mut()?))),
-    Gate("Jobs", &[Start], Once(earlier_jobs::hold)),
+    Gate("Jobs", &[Rehearsal, Start], Once(earlier_jobs::hold)),
     Gate("soak", &[Start], Once(soak::hold)),
     Gate("members", &[Start, Maintenance], EachNode(|c| members::hold(c.draft, c.ctx, c.node))),
     Gate("checks", &[Start], Once(checks::hold_start)),
@@ -108,7 +108,7 @@ pub fn begin<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, has_slot: bool) -> Ro
     round
 }
 
-/// Returns the first hold of a node, and its pods if a gate has judged them.
+/// Returns the first hold of a node, and its pods if a gate has judged them. A rehearsal passes over those that time alone ends.
 pub fn ask<'a>(
     draft: &PlanDraft<'_>,
     ctx: &Context<'a>,
@@ -118,9 +118,12 @@ pub fn ask<'a>(
 ) -> (Option<Hold>, Option<EvictablePods>) {
     let mut case = Case { draft, ctx, round, node, moment, pods: None };
     let mut gates = GATES.iter().enumerate().filter(|(_, Gate(_, moments, _))| moments.contains(&moment));
-    let hold = gates.find_map(|(row, Gate(_, _, ask))| match ask {
-        Ask::Once(ask) => case.round.answers.get(row).map_or_else(|| ask(draft, ctx), Clone::clone),
-        Ask::EachNode(ask) => ask(&mut case),
+    let hold = gates.find_map(|(row, Gate(_, _, ask))| {
+        let hold = match ask {
+            Ask::Once(ask) => case.round.answers.get(row).map_or_else(|| ask(draft, ctx), Clone::clone),
+            Ask::EachNode(ask) => ask(&mut case),
+        };
+        hold.filter(|hold| moment != Moment::Rehearsal || hold.ends > Ends::ByItself)
     });
     (hold, case.pods)
 }

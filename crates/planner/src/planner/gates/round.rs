@@ -9,7 +9,7 @@ use super::replacements::Replacements;
 use super::slots;
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
-use crate::planner::draft::hold::{Hold, Scope};
+use crate::planner::draft::hold::{Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::order::fastest::Ranking;
@@ -51,7 +51,17 @@ impl<'a> Round<'a> {
     }
 
     /// Holds a node for work of this plan that has not quite ended.
-    pub fn earlier_work(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    pub fn earlier_work(
+        &mut self,
+        draft: &PlanDraft<'_>,
+        ctx: &Context<'_>,
+        node: &Node,
+        moment: Moment,
+    ) -> Option<Hold> {
+        if moment == Moment::Rehearsal {
+            // All other work ends at its deadline.
+            return slots::after_unwanted(draft, ctx, node);
+        }
         let ordered = self.earlier_orders.get_or_insert_with(|| slots::earlier_orders(draft, ctx));
         slots::after_deadlock(draft, ctx, node)
             .or_else(|| slots::after_claim(draft, ctx, node))

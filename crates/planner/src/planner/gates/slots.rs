@@ -121,8 +121,19 @@ pub fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -
     let name = unfinished
         .iter()
         .find(|name| draft.plan.spec.awaits_restart() || draft.targets.selection.contains(name))?;
-    let ends = Ends::by_itself_if(ctx.taken.holders.contains_key(name) && ctx.will_be_released(name));
+    let is_released = ctx.taken.holders.contains_key(name) && ctx.will_be_released(name);
+    let ends = Ends::by_itself_if(is_released || ctx.found.booted.contains_key(name));
     Some(Hold::new(NodeReason::AwaitingSlot, Scope::Node, ends, messages::after_unfinished(name)))
+}
+
+/// Does the same if no run would take that node first, because it does not need the plan.
+pub fn after_unwanted(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    let is_wanted = |name: &Text| {
+        draft.targets.selection.contains(name)
+            && draft.targets.needs.as_ref().is_none_or(|needs| needs.wanted.contains_key(name))
+    };
+    let mut unfinished = ctx.found.unfinished.get(draft.name())?.iter();
+    after_unfinished(draft, ctx, node).filter(|_| !unfinished.all(is_wanted))
 }
 
 /// Holds a node that would be one cordon too many.

@@ -143,6 +143,7 @@ fn describe(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &Fai
     let holder =
         ctx.taken.holders.get(&node.name).filter(|holder| !holder.is_command && holder.name != failure.plan);
     let problem = Health::of(ctx, node, &failure.baseline).problem(ctx);
+    let is_late = ctx.came_back_late(&node.name);
     StoppingNode {
         name: node.name.to_string(),
         plan: messages::bounded(failure.plan.clone(), MAX_CAUSE),
@@ -151,7 +152,8 @@ fn describe(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &Fai
         problem: problem.map(|problem| messages::bounded(problem.text().to_owned(), MAX_CAUSE)),
         retried_by: holder.map(|holder| messages::bounded(holder.name.clone(), MAX_CAUSE)),
         ends_by: end.to_string(),
-        outlook: messages::outlook(failure, end, may_end).to_owned(),
+        outlook: if is_late { messages::CAME_BACK_LATE } else { messages::outlook(failure, end, may_end) }
+            .to_owned(),
         recovers_at: recovers_at.map(as_stored),
     }
 }
@@ -178,7 +180,12 @@ pub fn stalling(draft: &PlanDraft<'_>, ctx: &Context<'_>, failed: StoppingNode) 
             update.map(|update| format!("The node failed with {update}. ")),
             failed.outlook
         );
-        message.remedies = remedies::end_stop(draft.name(), author, &failed, was_undone);
+        let is_settled = failed.problem.is_none() && failed.retried_by.is_none();
+        message.remedies = if is_settled && ctx.came_back_late(&failed.name) {
+            remedies::accept_late_node(draft.name())
+        } else {
+            remedies::end_stop(draft.name(), author, &failed, was_undone)
+        };
     }
     let stop = waiting(&failed.name, Ends::ByChange, message);
     Stop { failed: Some(failed), ..stop }

@@ -1,5 +1,7 @@
 //! Nodes that somebody else works on, or keeps cordoned.
 
+use jiff::Timestamp;
+
 use super::slots;
 use crate::api::{NodeReason, compose};
 use crate::cluster::{FOREIGN_DRAIN, Node, REMOVAL_TAINTS};
@@ -15,6 +17,20 @@ const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
 
 /// Holds a node that somebody else works on, or keeps cordoned. A foreign cordon counts only until the plan has taken the node.
 pub fn held_by_others(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
+    if moment == Moment::Rehearsal {
+        // Other plans have deadlines, a node that is being removed needs nothing, and a cordon is the will of a person.
+        let has_lasted = ctx.has_lasted(node.condition_since(FOREIGN_MAINTENANCE).unwrap_or(Timestamp::MIN));
+        let message = foreign_maintenance(draft, node).filter(|_| has_lasted)?;
+        return Some(Hold::new(NodeReason::ClaimedByOther, Scope::Unavailable, Ends::Uncertain, message));
+    }
+    if moment != Moment::Maintenance && ctx.found.booted.contains_key(&node.name) {
+        return Some(Hold::new(
+            NodeReason::AwaitingEarlierNode,
+            Scope::Node,
+            Ends::ByItself,
+            messages::BOOT_IS_CHECKED,
+        ));
+    }
     match claimed(draft, ctx, node, moment) {
         None if moment != Moment::Maintenance => cordoned(draft, node),
         hold => hold,
@@ -46,9 +62,10 @@ fn removal(node: &Node) -> Option<String> {
 }
 
 fn work_of_others(draft: &PlanDraft<'_>, node: &Node) -> Option<String> {
-    if let Some(message) = removal(node) {
-        return Some(message);
-    }
+    removal(node).or_else(|| foreign_maintenance(draft, node))
+}
+
+fn foreign_maintenance(draft: &PlanDraft<'_>, node: &Node) -> Option<String> {
     let is_signal = draft
         .plan
         .spec

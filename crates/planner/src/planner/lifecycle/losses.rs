@@ -6,11 +6,13 @@
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
+use super::step::Step;
 use crate::api::{NodePhase, WaitFor, WorseNode, names};
 use crate::cluster::Text;
 use crate::planner::context::Context;
-use crate::planner::node_record::failure;
+use crate::planner::node_record::failure::{self, Attempt};
 use crate::planner::node_record::work::has_routine_work;
+use crate::planner::stored::order;
 use crate::planner::stored::plan_state::{KnownPlan, PlanState};
 use crate::planner::stored::record::Reach;
 use crate::planner::stored::seconds::as_stored;
@@ -44,14 +46,15 @@ pub fn follow(known: &KnownPlan, ctx: &Context<'_>, plan_state: &mut PlanState) 
 
 fn entry(known: &KnownPlan, ctx: &Context<'_>, name: &Text) -> Option<WorseNode> {
     let record = ctx.cache.records.all.get(name).filter(|it| it.routine && it.has_work_of(known.name()))?;
-    Some(new_entry(name, &ctx.cluster.node(name)?.uid, record.ordered_at))
+    Some(new_entry(name, &ctx.cluster.node(name)?.uid, record.ordered_at, record.previous_success))
 }
 
-fn new_entry(name: &str, uid: &str, ordered_at: Timestamp) -> WorseNode {
+fn new_entry(name: &str, uid: &str, ordered_at: Timestamp, previous_success: Option<Timestamp>) -> WorseNode {
     WorseNode {
         name: name.to_owned(),
         uid: uid.to_owned(),
         ordered_at: as_stored(ordered_at),
+        previous_success: previous_success.map(as_stored),
         lost_at: None,
         stops: false,
     }
@@ -66,15 +69,26 @@ pub fn lose_in_maintenance(known: &KnownPlan, ctx: &Context<'_>, name: &Text, pl
     let was_worse = course.well_since.is_none()
         && (course.ordered == Some(WaitFor::Reboot) || course.ready_since.is_some());
     if was_worse && has_routine_work(&known.plan.spec) {
-        let node = new_entry(name, &state.uid, state.drained_at.unwrap_or(ctx.now));
+        let ordered_at = state.drained_at.unwrap_or(ctx.now);
+        let node =
+            new_entry(name, &state.uid, ordered_at, known.state.last_success.filter(|at| *at < ordered_at));
         lose(known, ctx, node, plan_state);
+    }
+}
+
+/// Remembers a maintenance that has just succeeded. Its record may be deleted with its node before the next loss.
+pub fn count_success(ctx: &Context<'_>, step: &Step, plan_state: &mut PlanState) {
+    let has_worked = ctx.cluster.node(&step.name).is_some_and(|node| !order::is_declined(node));
+    if step.state.maintenance.ordered.is_some() && has_worked {
+        plan_state.last_success =
+            plan_state.last_success.max(step.state.drained_at.map(|at| as_stored(at).0));
     }
 }
 
 /// Remembers a loss in place of the last one.
 fn lose(known: &KnownPlan, ctx: &Context<'_>, node: WorseNode, plan_state: &mut PlanState) {
     let listed = &plan_state.worse_nodes;
-    let is_second = failure::is_second_in_a_row(ctx, known.name(), listed, node.ordered_at.0, ctx.now)
+    let is_second = failure::is_second_in_a_row(ctx, known.name(), listed, Attempt::of_lost(&node), ctx.now)
         && failure::tolerance(ctx, |record| record.is_of_run(known.uid(), plan_state.run)) < 2;
     let stops = is_second || listed.iter().any(|other| other.stops);
     let listed = &mut plan_state.worse_nodes;

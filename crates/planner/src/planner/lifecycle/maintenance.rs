@@ -98,7 +98,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     match progress {
         Progress::Over(_) if step.state.maintenance.booted_again => {
             step.state.maintenance.left_cordoned = true;
-            Next::Fail(NodeReason::FailedAfterReturn, messages::failed_after_return(messages::MAY_BE_UNDONE))
+            Next::Fail(NodeReason::FailedAfterReturn, messages::failed_after_return(messages::BOOTED_AGAIN))
         }
         Progress::Over(how) => {
             if spec.may_miss_reboot() {

@@ -479,6 +479,7 @@ impl<'s> Maintenance<'s, '_> {
             // The field may have been switched off to get past a pod.
             state.maintenance.node_pods.clear();
             state.maintenance.devices.clear();
+            state.maintenance.capacity = None;
         }
         let time = return_check::settling(node, state);
         let Err(problem) = return_check::check_stable(ctx, node, state, time) else {

@@ -1,34 +1,44 @@
-//! Nodes that are done without a drain: they have the target version, or a retry finds them healthy.
+//! Nodes that are done without a drain: they have the target version or have booted already, or a retry finds them healthy.
 //!
 //! Such a retry disturbs nothing, so it needs no window and no check. The status says first that the node is done.
 //! `node_record/recovery.rs` then lifts the cordon.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::api::{JobStep, NodeReason, names};
-use crate::cluster::Node;
+use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::needs::selection::is_up_to_date;
 use crate::planner::node_record::recovery;
 use crate::planner::order::upgrades::up_to_date;
 
-/// Returns the failed nodes that a retry finds healthy, with no work to do.
+/// Returns the failed or watched nodes that a retry finds healthy, with no work to do.
 pub fn healthy_nodes<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Vec<&'a Arc<Node>> {
     if draft.findings.stalled.is_some() || draft.plan.spec.suspend {
         return Vec::new();
     }
-    let mut healthy = Vec::new();
-    for (name, failure) in &ctx.found.failures {
-        let Some(node) = ctx.cluster.node(name).filter(|_| draft.is_pending(name)) else { continue };
-        if !ctx.taken.holders.contains_key(name)
-            && !has_work(draft, node)
-            && recovery::is_ready_for(ctx, draft.plan, node, failure)
-        {
-            healthy.push(node);
-        }
-    }
-    healthy
+    let names: BTreeSet<&Text> = ctx.found.failures.keys().chain(ctx.found.unhealthy.keys()).collect();
+    let free =
+        names.into_iter().filter(|name| draft.is_pending(name) && !ctx.taken.holders.contains_key(*name));
+    let is_healthy = |node: &Node| {
+        let (failure, record) = (ctx.found.failures.get(&node.name), ctx.cache.records.all.get(&node.name));
+        failure.is_some_and(|failure| recovery::is_ready_for(ctx, draft.plan, node, failure))
+            || record.is_some_and(|record| recovery::is_well_in_service(ctx, draft.plan, node, record))
+    };
+    free.filter_map(|name| ctx.cluster.node(name))
+        .filter(|node| !has_work(draft, node) && is_healthy(node))
+        .collect()
+}
+
+/// Returns the pending nodes whose request of this run has ended with a boot, and that have passed their check.
+pub fn booted_nodes<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Vec<&'a Arc<Node>> {
+    let passed = ctx.found.booted.iter().filter(|(name, has_passed)| **has_passed && draft.is_pending(name));
+    let is_of_run = |name: &&Text| {
+        ctx.cache.records.all.get(*name).is_some_and(|it| it.is_of_run(draft.uid(), draft.state.run))
+    };
+    passed.map(|(name, _)| name).filter(is_of_run).filter_map(|name| ctx.cluster.node(name)).collect()
 }
 
 fn has_work(draft: &PlanDraft<'_>, node: &Node) -> bool {
@@ -42,7 +52,8 @@ fn has_work(draft: &PlanDraft<'_>, node: &Node) -> bool {
 pub fn had_no_work(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     let nodes = draft.state.nodes.iter();
     let idle = nodes.filter(|(name, state)| {
-        state.ended_by(NodeReason::UpToDate) && ctx.found.failures.contains_key(*name)
+        state.ended_by(NodeReason::UpToDate)
+            && (ctx.found.failures.contains_key(*name) || ctx.found.unhealthy.contains_key(*name))
     });
     idle.count() == draft.state.node_count()
 }

@@ -13,9 +13,10 @@ use crate::planner::cordon::node_patch::Patch;
 use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::messages;
 use crate::planner::node_record::health::Health;
+use crate::planner::node_record::recovery::{self, Recovered};
 use crate::planner::node_record::watch::{self, Finding};
 use crate::planner::node_record::work::{self, MAX_CAUSE};
-use crate::planner::node_record::{failure, recovery, released, soak};
+use crate::planner::node_record::{failure, late_boot, released, soak};
 use crate::planner::stored::claims::Claim;
 use crate::planner::stored::plan_state::NodeState;
 use crate::planner::stored::record::{FailureKind, NodeRecord, Reach, State, Watch, WorkResult, short};
@@ -54,12 +55,17 @@ pub fn follow_all(ctx: &mut Context<'_>) -> Vec<Request> {
         for (known, _, state) in canaries.iter().filter(|(_, name, _)| **name == node.name) {
             soak::restore(ctx, node, &mut record, known, state);
         }
-        let recovered = if is_held(ctx, node) || record.is_in_work() {
-            None
-        } else {
-            recovery::look(ctx, node, &mut record)
-        };
-        let next = step(ctx, node, &mut record);
+        let is_free = !is_held(ctx, node) && !record.is_in_work();
+        let mut recovered = if is_free { recovery::look(ctx, node, &mut record) } else { None };
+        let has_booted = is_free && late_boot::notice(ctx, node, &mut record);
+        let mut next = step(ctx, node, &mut record);
+        if has_booted {
+            recovered = late_boot::passed(ctx, &record).map(Recovered::by_itself);
+            ctx.found.booted.insert(node.name.clone(), recovered.is_some());
+            if matches!(next, Next::Rest | Next::RestUntil(_)) {
+                next = Next::Look;
+            }
+        }
         let mut is_soaking = false;
         for (plan, end) in soak::follow(ctx, &mut record) {
             is_soaking |= end != SoakEnd::Passed;
@@ -206,6 +212,11 @@ fn write(node: &Node, stored: &NodeRecord, record: &NodeRecord) -> Option<Reques
 /// Whether a watched node may fail now. Otherwise it stays in service, and holds the plans.
 fn may_cordon(ctx: &Context<'_>, node: &Node, record: &NodeRecord, unhealthy: &Unhealthy) -> bool {
     let failures = &ctx.found.failures;
+    // Otherwise the retry of the first failed node would make the next one the first.
+    if record.watch().is_some_and(|watch| watch.undone) && recovery::awaits_retry(ctx, node, unhealthy.since)
+    {
+        return false;
+    }
     let is_first = failures
         .values()
         .all(|other| other.plan != record.plan || other.retried || other.stops == Reach::NoPlan);

@@ -11,7 +11,7 @@ use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::messages;
 use crate::planner::node_record::health::{self, Health};
-use crate::planner::node_record::{daemon_pods, devices};
+use crate::planner::node_record::{daemon_pods, devices, size};
 use crate::planner::stored::plan_state::NodeState;
 use crate::planner::stored::record::{NodeRecord, SETTLING, Stable, State};
 
@@ -31,6 +31,7 @@ pub fn store_baseline(spec: &DrainPlanSpec, ctx: &Context<'_>, node: &Node, stat
             || earlier.as_ref().is_some_and(|it| it.all_pods || it.pods.contains(key))
     });
     stored.devices = devices::record(spec, ctx.cluster, node);
+    stored.capacity = size::record(spec, node);
     stored.startup_taints = startup_taints(node);
     let conditions = stored.conditions.insert(health::present_conditions(ctx, node));
     let Some(earlier) = earlier else { return };
@@ -40,6 +41,9 @@ pub fn store_baseline(spec: &DrainPlanSpec, ctx: &Context<'_>, node: &Node, stat
         return;
     }
     let earlier = earlier.bounded();
+    if let Some(before) = earlier.capacity {
+        stored.capacity = Some(before.max(node.capacity));
+    }
     for key in earlier.pods {
         stored.node_pods.entry(messages::bounded(key, 512)).or_default();
     }
@@ -54,6 +58,7 @@ pub fn accept(node: &Node, state: &mut NodeState) {
     let stored = &mut state.maintenance;
     stored.node_pods.clear();
     stored.devices.clear();
+    stored.capacity = None;
     stored.startup_taints = startup_taints(node);
     stored.conditions = None;
     stored.booted_again = false;

@@ -73,8 +73,26 @@ pub fn workloads_down(outages: &BTreeMap<String, Outage>) -> Problem {
 
 pub fn work_lost(workloads: Vec<String>) -> Problem {
     let summary = format!("the running work of {} will be lost", count(workloads.len(), "workload"));
-    let remedy = "to let such pods finish, give a plan a rule with the action AwaitCompletion in pods.rules";
+    let remedy = "to let such pods finish, give a plan a rule with the action AwaitCompletion and a long atMost in pods.rules";
     impact(ImpactKind::WorkLost, summary, workloads, [Remedy::edit_plan(remedy)])
+}
+
+pub fn pods_preempted(workloads: Vec<String>) -> Problem {
+    let summary = format!(
+        "replacements with a higher priority may preempt pods of {}, whatever their PDBs say",
+        count(workloads.len(), "workload")
+    );
+    let remedy = "add a node, so that the replacements find room, or give these workloads the same priority";
+    impact(ImpactKind::PodsPreempted, summary, workloads, [Remedy::other(remedy)])
+}
+
+pub fn pods_not_recreated(workloads: Vec<String>) -> Problem {
+    let summary = format!(
+        "{} will not create evicted pods again, because an earlier pod is not Ready",
+        count(workloads.len(), "StatefulSet")
+    );
+    let remedy = "repair that pod before the run, or give the StatefulSet a PDB";
+    impact(ImpactKind::PodsNotRecreated, summary, workloads, [Remedy::other(remedy)])
 }
 
 pub fn load_balancer_targets(services: Vec<String>) -> Problem {

@@ -256,3 +256,17 @@ pub fn no_time_for_load_balancers(closes: Timestamp, needed: jiff::SignedDuratio
         closes
     )
 }
+
+/// A machine has fewer CPUs than before its maintenance.
+pub fn cpus_missing(now: i64, before: i64) -> String {
+    format!("the machine has {now} of {before} CPUs")
+}
+
+/// A machine has fewer bytes of memory than before its maintenance.
+pub fn memory_missing(now: i64, before: i64) -> String {
+    let gibibytes = |bytes: i64| {
+        let tenths = (bytes >> 20) * 10 / 1024;
+        format!("{}.{}", tenths / 10, tenths % 10)
+    };
+    format!("the machine has {} of {} GiB of memory", gibibytes(now), gibibytes(before))
+}

@@ -123,6 +123,18 @@ pub fn stop_after_rollback(node: &StoppingNode, update: Option<&str>) -> (String
     )
 }
 
+/// Returns the summary and the text about a healthy node that has not run another kernel.
+pub fn stop_after_late_return(node: &StoppingNode) -> (String, Message) {
+    (
+        format!("{} came back late, with the same kernel", node.name),
+        compose!(
+            "it failed at {}, with this cause: {}. A new kernel may have failed to boot, so the plan waits for you",
+            node.failed_at.0,
+            node.cause
+        ),
+    )
+}
+
 /// Returns the summary and the text about a node that is gone.
 pub fn stop_for_lost_node(node: &StoppingNode) -> (String, Message) {
     (

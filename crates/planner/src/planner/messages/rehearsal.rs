@@ -16,6 +16,9 @@ pub fn would_stay(plan: &str, namespace: &str, workload: &str, wait: &Wait) -> P
     let message = match wait.reason {
         Reason::BudgetNeverAllows => wait.message.clone(),
         Reason::LocalData => compose!("{workload} has emptyDir data, which an eviction deletes"),
+        Reason::AwaitingReplacement => {
+            compose!("{workload} has only one Ready pod, and its replacements fail")
+        }
         Reason::Unmanaged => compose!("{workload} has no controller that would replace it"),
         _ => compose!("{workload} cannot leave its node"),
     };
@@ -34,7 +37,7 @@ pub fn would_block(Problem { reason, objects, .. }: &Problem, number: usize) -> 
     } else if Reason::parse(reason).is_some() {
         format!("pods would block {nodes} ({reason})")
     } else if number == 1 {
-        // The message of a gate is short, and names its node.
+        // The message of a gate is short.
         String::new()
     } else {
         format!("{nodes} could not start ({reason})")
@@ -114,7 +117,7 @@ pub fn unknown_topology_key(key: &str) -> String {
     format!("no selected node has the label {key}, so all nodes count as one zone: correct pace.topologyKey")
 }
 
-/// A check cannot pass, whatever the state of its objects is.
+/// A check does not pass, and time alone will not change that.
 pub fn check_cannot_pass(name: &str, why: &str) -> String {
     format!("check {name} would hold the first node: {why}")
 }

@@ -105,6 +105,11 @@ pub fn resume(plan: &str) -> Remedy {
 }
 
 #[must_use]
+pub fn accept_resize(plan: &str) -> Remedy {
+    Remedy::run("if you have resized the machines", Command::drainplan(["resume", plan, "--accept"]))
+}
+
+#[must_use]
 pub fn reboot_now(plan: &str) -> Remedy {
     Remedy::run("if the reboots cannot wait", Command::drainplan(["reboot", "--plan", plan]))
 }
@@ -163,6 +168,15 @@ pub fn end_stop(
             accept("or accept the node as it is, so that the other nodes get the same update"),
         ],
     }
+}
+
+/// Returns what ends the stop for a machine that came back late, with the same kernel.
+#[must_use]
+pub fn accept_late_node(stopped: &str) -> Vec<Remedy> {
+    vec![
+        Remedy::other("check that the machine had no new kernel that does not boot"),
+        Remedy::run("then let the plan go on", Command::drainplan(["resume", stopped, "--accept"])),
+    ]
 }
 
 /// Returns a remedy that sets one field of a plan.

@@ -8,10 +8,16 @@ use crate::api::{Message, StopEnd, StoppingNode, compose, names};
 use crate::cluster::{Pod, Text};
 use crate::planner::stored::record::{Failure, FailureKind, LastFailure, Versions};
 
-/// The cause of a failure although the node may be healthy now.
-pub const MAY_BE_UNDONE: &str =
-    "the machine booted again or went back to an earlier version, and no plan had asked for that";
+/// The causes of a failure although the node may be healthy now.
+pub const BOOTED_AGAIN: &str = "the machine was unhealthy and booted again, and no plan had asked for that";
+pub const WENT_BACK: &str = "the machine went back to its earlier version, and no plan had asked for that";
+/// The outlook of a machine that may have been started with its old kernel by hand.
+pub const CAME_BACK_LATE: &str = "The node came back late, with the same kernel. A new one may have failed to boot, so the plan waits for you.";
 pub const SECOND_IN_A_ROW: &str = "This is the second failure in a row, so the plan waits for you.";
+
+/// A machine has booted after its plan had given up the request.
+pub const BOOT_IS_CHECKED: &str =
+    "the machine has booted, and is uncordoned when it has been healthy for a minute";
 
 /// A machine has booted without an order.
 pub const MACHINE_MUST_STAY_QUIET: &str =

@@ -14,6 +14,14 @@ pub fn newer_version(nodes: &[String], target: KubeletVersion<'_>) -> String {
     format!("{} {is} newer than afterDrain.kubeletVersion {target}, and {is} not downgraded", list(nodes))
 }
 
+/// All nodes are ahead of the target.
+pub fn version_too_old(target: KubeletVersion<'_>, example: &str) -> String {
+    format!(
+        "afterDrain.kubeletVersion {target} is older than the version of all selected nodes, such as {example}. No node is downgraded, \
+         so the plan does nothing: correct the version"
+    )
+}
+
 /// An upgrade without a target has nodes with different versions.
 pub fn versions_differ(versions: &[&str]) -> String {
     format!(

@@ -102,7 +102,7 @@ impl<'a> Claimant<'a> {
     }
 
     /// Whether a person has created the plan for this node after something has happened.
-    fn is_retry_after(self, event: Timestamp) -> bool {
+    pub(in crate::planner) fn is_retry_after(self, event: Timestamp) -> bool {
         let is_newer =
             self.plan.metadata.creation_timestamp.as_ref().is_some_and(|created| created.0 >= event);
         self.is_single_plan() && self.names_node() && is_newer

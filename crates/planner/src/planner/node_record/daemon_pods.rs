@@ -38,6 +38,7 @@ pub fn baseline(state: &NodeState) -> Baseline {
         pods: state.maintenance.node_pods.keys().cloned().collect(),
         all_pods: false,
         devices: state.maintenance.devices.clone(),
+        capacity: state.maintenance.capacity,
         startup_taints: state.maintenance.startup_taints.clone(),
         conditions: state.maintenance.conditions.clone(),
     }

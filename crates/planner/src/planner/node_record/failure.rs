@@ -13,6 +13,30 @@ use crate::planner::stored::record::{
 /// For each so many nodes of a run that have passed their watch, one late failure stops no plan.
 const PASSED_PER_FAILURE: usize = 50;
 
+/// A maintenance among those of its plan.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Attempt {
+    ordered_at: Timestamp,
+    /// When the last maintenance was ordered that had succeeded by then.
+    previous_success: Option<Timestamp>,
+}
+
+impl Attempt {
+    pub fn of_lost(node: &WorseNode) -> Self {
+        Self {
+            ordered_at: node.ordered_at.0,
+            previous_success: node.previous_success.as_ref().map(|at| at.0),
+        }
+    }
+
+    fn on(record: &NodeRecord, ordered_at: Timestamp) -> Self {
+        Self {
+            ordered_at,
+            previous_success: record.previous_success.filter(|_| record.ordered_at == ordered_at),
+        }
+    }
+}
+
 /// Adds a failure. An earlier one that has not ended keeps its plan, time, cause and baseline.
 pub fn add(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord, mut new: Failure) {
     let has_failed = record.last_failure.as_ref().is_some_and(|last| last.ordered_at == record.ordered_at);
@@ -63,7 +87,7 @@ pub fn to_remember(node: &Node, record: &NodeRecord, failure: &Failure) -> LastF
 /// known belongs to the same incident.
 fn follows_failure(ctx: &Context<'_>, record: &NodeRecord) -> bool {
     let listed = ctx.plan_named(&record.plan).map_or(&[][..], |known| &known.state.worse_nodes);
-    is_second_in_a_row(ctx, &record.plan, listed, record.ordered_at, record.ordered_at)
+    is_second_in_a_row(ctx, &record.plan, listed, Attempt::on(record, record.ordered_at), record.ordered_at)
 }
 
 /// Whether no maintenance has succeeded between this one and the last one that had failed or lost its node by a time.
@@ -71,15 +95,24 @@ pub fn is_second_in_a_row(
     ctx: &Context<'_>,
     plan: &str,
     listed: &[WorseNode],
-    ordered_at: Timestamp,
+    this: Attempt,
     known_by: Timestamp,
 ) -> bool {
     let records = &ctx.cache.records.all;
-    let failed = records.values().filter_map(|record| record.last_failure.as_ref());
-    let failed = failed.filter(|last| last.plan == plan).map(|last| (last.ordered_at, last.at));
-    let lost = listed.iter().filter_map(|node| Some((node.ordered_at.0, node.lost_at.as_ref()?.0)));
+    let failed = records.values().filter_map(|record| {
+        let last = record.last_failure.as_ref().filter(|last| last.plan == plan)?;
+        Some((Attempt::on(record, last.ordered_at), last.at))
+    });
+    let lost = listed.iter().filter_map(|node| Some((Attempt::of_lost(node), node.lost_at.as_ref()?.0)));
     let Some((other, _)) = failed.chain(lost).filter(|(_, at)| *at <= known_by).max() else { return false };
-    let is_between = |at: Timestamp| other.min(ordered_at) < at && at <= other.max(ordered_at);
+    let (first, second) = (this.min(other), this.max(other));
+    let is_between = |at: Timestamp| first.ordered_at < at && at <= second.ordered_at;
+    // The node of that success may be deleted. While it exists, its record says whether it has stayed healthy.
+    let has_record =
+        |at: Timestamp| records.values().any(|record| record.plan == plan && record.ordered_at == at);
+    if second.previous_success.is_some_and(|at| is_between(at) && !has_record(at)) {
+        return false;
+    }
     let nodes = ctx.plan_named(plan).map(|known| &known.plan.spec.nodes);
     !records.iter().any(|(name, record)| {
         let is_selected =

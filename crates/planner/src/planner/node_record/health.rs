@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 
-use super::devices;
+use super::{devices, size};
 use crate::api::{DrainPlan, DrainPlanSpec, Message};
 use crate::cluster::{Cluster, Node, Pod, Text};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::messages::{self, remedies};
 use crate::planner::needs::selection::{selects, shows, watched_faults};
-use crate::planner::stored::record::{Baseline, QUIET, Stable, short};
+use crate::planner::stored::record::{Baseline, Stable, short};
 use crate::planner::stored::seconds::next_second;
 
 /// The conditions of node-problem-detector that a bad kernel can cause.
@@ -25,8 +25,9 @@ pub struct Health<'a> {
     pub machine: Option<String>,
     /// The pods that it should have, by their keys. `None` is a pod that does not exist.
     pub pods: BTreeMap<String, Option<&'a Pod>>,
-    /// The devices of which it has too few.
-    devices: Vec<String>,
+    /// The devices, CPUs and memory of which it has too little.
+    resources: Vec<String>,
+    is_smaller: bool,
 }
 
 impl<'a> Health<'a> {
@@ -34,7 +35,13 @@ impl<'a> Health<'a> {
         let cluster = ctx.cluster;
         if !node.is_ready() {
             let machine = Some(messages::node_not_ready(&node.ready));
-            return Self { node: node.name.clone(), machine, pods: BTreeMap::new(), devices: Vec::new() };
+            return Self {
+                node: node.name.clone(),
+                machine,
+                pods: BTreeMap::new(),
+                resources: Vec::new(),
+                is_smaller: false,
+            };
         }
         let mut pods: BTreeMap<String, Option<&Pod>> =
             baseline.pods.iter().map(|key| (key.clone(), None)).collect();
@@ -44,17 +51,20 @@ impl<'a> Health<'a> {
             }
         }
         pods.retain(|key, pod| is_ready(*pod) || is_wanted(cluster, node, key, pod.is_some()));
-        let devices = devices::missing(cluster, node, &baseline.devices).collect();
+        let mut resources = size::missing(ctx, node, baseline);
+        let is_smaller = !resources.is_empty();
+        resources.extend(devices::missing(cluster, node, &baseline.devices));
         Self {
             node: node.name.clone(),
             machine: unusable(node, baseline).or_else(|| new_fault(ctx, node, baseline)),
             pods,
-            devices,
+            resources,
+            is_smaller,
         }
     }
 
     pub fn is_good(&self) -> bool {
-        self.machine.is_none() && self.devices.is_empty() && self.pods.values().all(|pod| is_ready(*pod))
+        self.machine.is_none() && self.resources.is_empty() && self.pods.values().all(|pod| is_ready(*pod))
     }
 
     /// Returns the problem for the plans that wait.
@@ -62,7 +72,7 @@ impl<'a> Health<'a> {
         let only_pods = self.machine.is_none();
         let has_static_pods =
             self.pods.iter().all(|(key, pod)| is_ready(*pod) || daemon_set_of(key).is_some());
-        let only_daemon_sets = only_pods && self.devices.is_empty() && has_static_pods;
+        let only_daemon_sets = only_pods && self.resources.is_empty() && has_static_pods;
         Unhealthy { cause, only_pods, only_daemon_sets, since, fails_at }
     }
 
@@ -82,10 +92,12 @@ impl<'a> Health<'a> {
                 None => messages::pod_missing(key),
             });
         }
-        problems.extend_from_slice(&self.devices);
+        problems.extend_from_slice(&self.resources);
         problems.extend(self.machine.clone());
         let look = first.map_or_else(|| remedies::look_at_node(&self.node), remedies::look_at_pod);
-        Some(Message::from(messages::list(&problems)).with(look))
+        let record = ctx.cache.records.all.get(&self.node).filter(|_| self.is_smaller);
+        let accept = record.map(|record| remedies::accept_resize(&record.plan));
+        Some([look].into_iter().chain(accept).fold(messages::list(&problems).into(), Message::with))
     }
 
     /// Returns since when the node is healthy without a restart. The checksum also shows restarts that no decision has seen.
@@ -163,7 +175,7 @@ fn is_wanted(cluster: &Cluster, node: &Node, key: &str, has_pod: bool) -> bool {
 
 /// Whether a pod is Ready, and is not between two crashes.
 pub fn works_steadily(pod: &Pod, now: Timestamp) -> bool {
-    pod.ready && (pod.restarts() < 2 || now.as_second() - i64::from(pod.running.since) >= QUIET.as_secs())
+    pod.ready && pod.crash_loop_until().is_none_or(|until| until <= now)
 }
 
 /// Returns the types of the conditions that show a fault of a node: to everybody, or to one of these plans.

@@ -59,10 +59,8 @@ pub fn look(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Wat
     }
     let just_booted = look_at_boot(ctx, node, record, watch);
     if watch.undone {
-        return Finding::Undone(at_once(
-            messages::MAY_BE_UNDONE.into(),
-            *watch.unhealthy_since.get_or_insert(now),
-        ));
+        let cause = if record.went_back(node) { messages::WENT_BACK } else { messages::BOOTED_AGAIN };
+        return Finding::Undone(at_once(cause.into(), *watch.unhealthy_since.get_or_insert(now)));
     }
     let health = Health::of(ctx, node, &record.baseline);
     let crashes_before = crashes(watch);
@@ -116,7 +114,7 @@ fn look_at_boot(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut
         watch.booted_at = Some(as_stored(ctx.now).0);
         watch.undone |= watch.unhealthy_since.is_some();
     }
-    watch.undone |= record.after.as_ref().is_some_and(|after| record.before.are_back(after, node));
+    watch.undone |= record.went_back(node);
     let until = after(watch.booted_at?, QUIET);
     ctx.is_before(until).then(|| messages::MACHINE_MUST_STAY_QUIET.into())
 }

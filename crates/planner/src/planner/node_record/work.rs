@@ -72,25 +72,29 @@ impl Work<'_> {
         if let Some(version) = &state.kubelet_version {
             before.kubelet = short(version);
         }
+        let plan = Claim::parse(claim).map_or("", |claim| claim.plan);
+        let (known, kind) = (ctx.plan_named(plan), state.maintenance.ordered.unwrap_or(spec.wait_for()));
         let mut record = NodeRecord {
-            plan: Claim::parse(claim).map_or("", |claim| claim.plan).to_owned(),
+            plan: plan.to_owned(),
             claim: claim.to_owned(),
-            kind: Some(state.maintenance.ordered.unwrap_or(spec.wait_for())),
+            kind: Some(kind),
             routine: has_routine_work(spec) && fault_on(spec, node).is_none(),
             spec: digest(spec),
             ordered_at: as_stored(state.drained_at.unwrap_or(ctx.now)).0,
+            boot_id: state.boot_id.as_deref().filter(|_| kind == WaitFor::Reboot).map(short),
+            previous_success: known.and_then(|known| known.state.last_success),
             before,
             baseline: daemon_pods::baseline(state).bounded(),
             state: State::Ordered,
             ..NodeRecord::default()
         };
-        let listed = ctx
-            .plan_named(&record.plan)
-            .and_then(|known| known.plan.status.as_ref()?.needs.as_ref()?.node(&node.name));
+        let listed = known.and_then(|known| known.plan.status.as_ref()?.needs.as_ref()?.node(&node.name));
         record.needed_since = reboot_required_since(node).or(listed.map(|need| need.since.0));
         let Some(earlier) = earlier else { return record };
         record.needed_since = earlier.unmet_need().or(record.needed_since);
         record.earlier_success = earlier.last_success();
+        record.earlier_reboot = earlier.last_reboot();
+        record.resize.clone_from(&earlier.resize);
         record.failure =
             earlier.failure.clone().map(|failure| Failure { healthy_since: None, stable: None, ..failure });
         record.last_failure.clone_from(&earlier.last_failure);
@@ -209,7 +213,7 @@ impl Work<'_> {
         let cause = match health.problem(ctx) {
             Some(problem) => problem.text().to_owned(),
             None if is_of_job => state.message.as_ref().map_or("its Job failed", Message::text).to_owned(),
-            None if state.maintenance.booted_again => messages::MAY_BE_UNDONE.to_owned(),
+            None if state.maintenance.booted_again => messages::BOOTED_AGAIN.to_owned(),
             None if is_unstable => "its pods did not stay Ready".to_owned(),
             None if ordered == Some(WaitFor::Reboot) => {
                 "the machine had not rebooted within timeouts.maintenance".to_owned()
@@ -270,7 +274,7 @@ pub fn abandon(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) {
 }
 
 /// Lets the watch count each further boot as one that nobody has ordered.
-fn expect_no_boot(node: &Node, record: &mut NodeRecord) {
+pub fn expect_no_boot(node: &Node, record: &mut NodeRecord) {
     if let State::Watched(watch) = &mut record.state {
         watch.last_boot = Some(short(&node.boot_id));
     }

@@ -14,3 +14,4 @@ pub mod size_limit;
 pub mod status;
 pub mod summary;
 pub mod team_events;
+pub mod unplanned;

@@ -37,8 +37,9 @@ pub struct NodeReport {
     /// When that plan's window opens, unless it is open.
     pub next_window: Option<Timestamp>,
     pub blocker: Option<Blocker>,
+    /// When the node was last rebooted by a plan, or else created.
     #[serde(skip)]
-    created: Option<Timestamp>,
+    patched_at: Option<Timestamp>,
 }
 
 /// The last work on a node.
@@ -84,10 +85,10 @@ impl Blocker {
 }
 
 impl NodeReport {
-    /// Whether the node has needed a maintenance for so long. If that is unknown, its last success or its creation counts.
+    /// Whether the node has needed a maintenance for so long. If that is unknown, its last reboot or its creation counts.
     #[must_use]
     pub fn is_overdue(&self, limit: SignedDuration, now: Timestamp) -> bool {
-        let since = self.needed_since.or(self.last_success).or(self.created);
+        let since = self.needed_since.or(self.patched_at);
         self.needed != Some(false) && since.is_none_or(|since| now.duration_since(since) >= limit)
     }
 }
@@ -158,14 +159,14 @@ impl<'a> Audit<'a> {
                 .is_some_and(|all| all.pods_on(&node.name).any(|pod| pod.name == *sign && pod.ready))
     }
 
-    /// Whether a node needs no maintenance. A plan for upgrades does not answer in place of a reboot component that is broken.
+    /// Whether a node needs no maintenance. No other plan answers in place of a reboot component that is broken.
     fn needs_nothing(&self, node: &Node, plans: &[&ComingPlan<'_>]) -> bool {
         if node.annotations.contains_key(names::REBOOT_AGENT)
             || plans.iter().any(|it| it.plan.spec.reboots_if_required())
         {
             return self.has_answer(node);
         }
-        plans.iter().any(|it| it.watches_updates())
+        plans.iter().any(|it| it.watches_reboots())
     }
 
     /// Returns what a plan says about a node.
@@ -247,7 +248,7 @@ impl<'a> Audit<'a> {
             next_plan: next.map(|it| it.plan.name_any()),
             next_window: next.and_then(|it| it.opens),
             blocker,
-            created: node.created,
+            patched_at: record.as_ref().and_then(NodeRecord::last_reboot).or(node.created),
         }
     }
 }
@@ -277,12 +278,12 @@ impl ComingPlan<'_> {
         self.plan.metadata.name.as_deref().unwrap_or_default()
     }
 
-    /// Whether the plan tells nodes that lack an update from the others.
-    fn watches_updates(&self) -> bool {
+    /// Whether the plan tells nodes that need a reboot from the others. A plan for upgrades knows only versions.
+    fn watches_reboots(&self) -> bool {
         let spec = &self.plan.spec;
         // Without an agent, nothing sets our own label.
         let mut labels = spec.nodes.when.iter().filter_map(|signal| signal.label.as_deref());
-        spec.target_version().is_some() || labels.any(|label| label != names::REBOOT_REQUIRED)
+        spec.wait_for() != WaitFor::Upgrade && labels.any(|label| label != names::REBOOT_REQUIRED)
     }
 
     fn would_take(&self, node: &Node) -> bool {
@@ -348,7 +349,9 @@ impl ComingPlan<'_> {
     }
 
     fn blocker_of_node(&self, status: &DrainPlanStatus, node: &Node) -> Option<Blocker> {
-        if let Some(problem) = status.problems().iter().find(|it| it.is_error() && it.is_on(&node.name)) {
+        let is_dead = status.need_of(&node.name) == Some(NeedState::NotReady);
+        let mut errors = status.problems().iter().filter(|it| it.is_error() && !is_dead);
+        if let Some(problem) = errors.find(|it| it.is_on(&node.name)) {
             let reason = if Reason::parse(&problem.reason).is_some() { "Blocked" } else { &problem.reason };
             if problem.foreseen || !status.run_has_ended() {
                 return Some(Blocker::of(reason, problem.clone()));

@@ -156,6 +156,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         would_block: draft.notes.foreseen.causes.clone(),
         stopped_by: blockers::stopped_by(draft),
         worse_nodes: draft.state.worse_nodes.clone(),
+        last_success: draft.state.last_success.map(Time),
         checks: check_results(draft),
         checks_from: draft.state.checks_from.map(Time),
         awaiting_checks_since: draft.state.awaiting_checks_since.map(Time),

@@ -58,7 +58,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         preflight::check_nodes(draft, ctx);
         return;
     }
-    finish_healthy_retries(draft, ctx);
+    finish_healthy_nodes(draft, ctx);
     if draft.state.started_at.is_none()
         && draft.findings.stalled.is_none()
         && !draft.plan.spec.suspend
@@ -124,7 +124,7 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     {
         let warning = standing::outdated_image(draft, ctx);
         let number = draft.state.run.checked_add(1).unwrap_or(1);
-        let PlanState { last, missing, moved, job_attempts, maintained, worse_nodes, .. } =
+        let PlanState { last, missing, moved, job_attempts, maintained, worse_nodes, last_success, .. } =
             std::mem::take(&mut draft.state);
         draft.state = PlanState {
             run: number,
@@ -134,6 +134,7 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             job_attempts,
             maintained,
             worse_nodes,
+            last_success,
             ..PlanState::default()
         };
         if let Some(warning) = warning {
@@ -142,8 +143,8 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
 }
 
-fn finish_healthy_retries(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    for node in no_work::healthy_nodes(draft, ctx) {
+fn finish_healthy_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    for node in no_work::healthy_nodes(draft, ctx).into_iter().chain(no_work::booted_nodes(draft, ctx)) {
         draft.state.started_at.get_or_insert(ctx.now);
         let next = Next::UpToDate("the node is healthy, and needs no more work".to_owned());
         transition::apply(&mut draft.state, &node.name, NodeState::pending(&node.uid), next, ctx.now);

@@ -56,6 +56,9 @@ pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
                 draft.findings.stops.insert(0, stop);
             }
         }
+        if matches!(next, Next::Done(_)) {
+            losses::count_success(ctx, &step, &mut draft.state);
+        }
         if matches!(next, Next::Maintain(_)) {
             ctx.taken.in_maintenance.insert(step.name.clone());
             repeated::record(&draft.plan.spec, &step.name, ctx.now, &mut draft.state);

@@ -3,26 +3,28 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use jiff::SignedDuration;
+use jiff::{SignedDuration, Timestamp};
 
 use super::preflight;
 use crate::api::{
     CheckResult, DrainPlan, DrainPlanSpec, DrainPlanStatus, NodeReason, PlanWarning, Problem, Reason,
     StallReason, WarningReason, after,
 };
-use crate::cluster::Text;
+use crate::budget;
+use crate::cluster::{Node, Text};
 use crate::planner::cache::known_rehearsal::{KnownRehearsal, Obstacle};
 use crate::planner::cache::long_preflight::CheckedNode;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::foreseen::Foreseen;
-use crate::planner::draft::hold::Ends;
+use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
+use crate::planner::draft::node_health::NodeHealth;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::messages;
 use crate::planner::pods::impact::workload_name;
 use crate::planner::stored::plan_state::KnownPlan;
 use crate::planner::warnings::set_up;
+use crate::planner::{gates, messages};
 
 /// So many nodes are checked at once, with this pause between them: 5,000 nodes in 17 minutes. A new spec has the short pause.
 const AT_ONCE: usize = 50;
@@ -77,6 +79,12 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
     let new = KnownPlan { plan, state: Arc::default() };
     let mut trial = PlanDraft::of(&new);
     trial.findings.hooks.templates.clone_from(&draft.findings.hooks.templates);
+    trial.findings.hooks.template.clone_from(&draft.findings.hooks.template);
+    trial.findings.health = NodeHealth::among(ctx.cluster, &draft.plan.spec, |node| {
+        node.unhealthy_since().is_some_and(|since| ctx.has_lasted(since))
+            && !ctx.taken.holders.contains_key(&node.name)
+    });
+    trial.targets.needs.clone_from(&draft.targets.needs);
     // A plan that runs once does not return to the nodes that it has finished.
     if !draft.repeats() {
         trial.state.nodes.clone_from(&draft.state.nodes);
@@ -106,24 +114,34 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
     known.due = after(ctx.now, if known.result.is_none() { SHORT_PAUSE } else { PAUSE });
 }
 
-/// Stores the obstacles and the impact of a node. A node that is not Ready has other reports.
+/// Stores the obstacles and the impact of a node.
 fn check_node(trial: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, name: Text) {
     let before = known.blocked.remove(&name).unwrap_or_default();
-    if !ctx.cluster.node(&name).is_some_and(|node| node.is_ready()) {
-        return;
-    }
+    let Some(node) = ctx.cluster.node(&name).filter(|node| is_rehearsed(trial, ctx, node)) else { return };
     let Some(checked) = preflight::check(trial, ctx, &name) else { return };
-    let found = obstacles(ctx, trial.name(), &name, &checked, &before);
+    let mut found = obstacles(trial, ctx, &name, &checked, &before);
+    let is_left_alone = matches!(checked.hold.reason, NodeReason::UpToDate | NodeReason::CordonedByOther);
+    if !is_left_alone && let Some(hold) = gates::hold(trial, ctx, node, Moment::Rehearsal) {
+        found.push(of_hold(&name, &hold));
+    }
     if !found.is_empty() {
         known.blocked.insert(name, found.into());
     }
     known.impact.add(checked.impact);
 }
 
+/// A node that is not Ready counts if it has been so for long, the next run would take it, and nobody has cordoned it. A
+/// standing plan has its own report.
+fn is_rehearsed(trial: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    let is_wanted = trial.targets.needs.as_ref().is_none_or(|needs| needs.wanted.contains_key(&node.name));
+    node.is_ready()
+        || (is_wanted && !node.unschedulable && ctx.has_lasted(node.unready_since.unwrap_or(Timestamp::MIN)))
+}
+
 /// Returns what would keep a node from being drained, with one example for each cause.
 fn obstacles(
+    trial: &PlanDraft<'_>,
     ctx: &Context<'_>,
-    plan: &str,
     name: &Text,
     checked: &CheckedNode,
     before: &[Obstacle],
@@ -134,14 +152,11 @@ fn obstacles(
     let mut found: Vec<Obstacle> = Vec::new();
     let mut has_held_pods = false;
     for judged in checked.pods.iter().flat_map(|pods| &pods.pods) {
-        // A pod that only waits for its turn is no cause of its own.
-        let Some(wait) = judged.judgement.wait.as_ref().filter(|wait| wait.reason != Reason::AwaitingOrder)
-        else {
-            continue;
-        };
+        let judged = &in_its_turn(trial, ctx, judged);
+        let Some(wait) = &judged.judgement.wait else { continue };
         let is_lasting = judged.never_clears()
             || (judged.is_single_instance(ctx.cluster) && !judged.is_deleted_at_deadline);
-        if !is_lasting && !judged.needs_repair() {
+        if !is_lasting && !judged.needs_repair() && !has_lacked_room(ctx, judged) {
             continue;
         }
         has_held_pods = true;
@@ -151,7 +166,8 @@ fn obstacles(
         if found.iter().all(|other| other.cause != cause)
             && counts(&cause, !is_lasting && is_being_moved(ctx, judged))
         {
-            let problem = messages::would_stay(plan, &pod.namespace, &workload_name(ctx.cluster, pod), wait);
+            let problem =
+                messages::would_stay(trial.name(), &pod.namespace, &workload_name(ctx.cluster, pod), wait);
             found.push(Obstacle { cause, problem });
         }
     }
@@ -163,10 +179,36 @@ fn obstacles(
         counts(cause, !ctx.taken.holders.is_empty())
     };
     if hold.reason.fails_preflight() && hold.ends > Ends::ByItself && is_own_cause {
-        let problem = Problem::error(cause, messages::of_nodes(&[name], &hold.message));
-        found.push(Obstacle { cause: cause.to_owned(), problem });
+        found.push(of_hold(name, hold));
     }
     found
+}
+
+fn of_hold(name: &Text, hold: &Hold) -> Obstacle {
+    let cause = hold.reason.as_str();
+    let is_of_node = matches!(hold.scope, Scope::Unavailable | Scope::Node);
+    let message = if is_of_node { messages::of_nodes(&[name], &hold.message) } else { hold.message.clone() };
+    Obstacle { cause: cause.to_owned(), problem: Problem::error(cause, message) }
+}
+
+/// Returns a pod as it would be judged when the pods before it have left.
+fn in_its_turn(trial: &PlanDraft<'_>, ctx: &Context<'_>, judged: &JudgedPod) -> JudgedPod {
+    let mut judged = judged.clone();
+    if judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingOrder) {
+        judged.judgement = ctx.explainer.judgement(&judged.pod, &trial.policy);
+    }
+    judged
+}
+
+/// Whether the budget of a pod has waited for long for a pod that finds no node.
+fn has_lacked_room(
+    ctx: &Context<'_>,
+    JudgedPod { pod, judgement, is_deleted_at_deadline }: &JudgedPod,
+) -> bool {
+    let mut selected = ctx.cluster.budgets_of(pod).flat_map(|budget| budget::selected(ctx.cluster, budget));
+    judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::ReplacementPending)
+        && !is_deleted_at_deadline
+        && selected.any(|pod| pod.finds_no_node() && pod.created.is_none_or(|at| ctx.has_lasted(at)))
 }
 
 /// Whether a drain in progress may have taken a pod from the same workload. Nobody knows what a command evicts.
@@ -195,7 +237,10 @@ fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, 
         foreseen.problems.extend(blockers.into_iter().take(MAX_CAUSES));
     }
     let mut checks = draft.findings.hooks.checks.iter().map(|(check, _)| check);
-    let check = checks.find(|check| matches!(check.result, CheckResult::NoObjects | CheckResult::Forbidden));
+    let check = checks.find(|check| {
+        matches!(check.result, CheckResult::NoObjects | CheckResult::Forbidden)
+            || (check.result.is_bad() && check.since.as_ref().is_some_and(|since| ctx.has_lasted(since.0)))
+    });
     let check = check.map(|it| {
         Problem::error(
             WarningReason::CheckCannotPass.as_str(),

@@ -8,7 +8,7 @@ use crate::planner::messages;
 use crate::planner::moves::owners;
 use crate::planner::stored::plan_state::{KnownPlan, PlanState};
 use crate::planner::warnings::spec::of_plan;
-use crate::planner::warnings::{kured, selected_nodes, unhealthy, workloads_not_back};
+use crate::planner::warnings::{kured, selected_nodes, unhealthy, versions, workloads_not_back};
 
 /// Keeps the warnings up to date that end together with their cause.
 pub fn about_the_present(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
@@ -20,6 +20,7 @@ pub fn about_the_present(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     draft.state.set_warning(WarningReason::NeedRemains, selected_nodes::need_remains(draft));
     draft.state.warn_of(selected_nodes::no_signal_limit(draft));
     draft.set_problem(WarningReason::KuredRuns, kured::problem(draft, ctx));
+    draft.set_problem(WarningReason::VersionTooOld, versions::too_old(draft, ctx));
     if !draft.is_preflight() {
         draft.notes.foreseen = rehearsal::foresee(draft, ctx);
         draft.state.warnings.retain(|warning| !warning.is_of_rehearsal());

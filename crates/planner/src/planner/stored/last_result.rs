@@ -167,15 +167,19 @@ pub fn digest(spec: &DrainPlanSpec) -> String {
     format!("{:016x}", hasher.finish())
 }
 
-/// Returns the digests that count as this spec. An upgrade of the chart adds `pods.unbudgeted`, and that must retry no failed node.
+/// Returns the digests that count as this spec. Upgrades of the chart have added the rule for Jobs and `pods.unbudgeted`, and that must
+/// retry no failed node.
 pub fn same_digests(spec: &DrainPlanSpec) -> Vec<String> {
+    let with = |pods: Option<&PodPolicy>| digest(&DrainPlanSpec { pods: pods.cloned(), ..spec.clone() });
     let mut digests = vec![digest(spec)];
-    if let Some(pods) = spec.pods.as_ref().filter(|pods| pods.one_at_a_time().is_some()) {
-        let before = PodPolicy { unbudgeted: None, ..pods.clone() };
-        if before == PodPolicy::default() {
-            digests.push(digest(&DrainPlanSpec { pods: None, ..spec.clone() }));
-        }
-        digests.push(digest(&DrainPlanSpec { pods: Some(before), ..spec.clone() }));
+    let Some(mut pods) = spec.pods.clone() else { return digests };
+    if pods.rules.pop_if(|rule| rule.is_for_jobs()).is_some() {
+        digests.push(with(Some(&pods)));
+    }
+    if pods.one_at_a_time().is_some() {
+        pods.unbudgeted = None;
+        digests.push(with(Some(&pods)));
+        digests.extend((pods == PodPolicy::default()).then(|| with(None)));
     }
     digests
 }

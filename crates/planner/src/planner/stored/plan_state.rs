@@ -52,6 +52,8 @@ pub struct PlanState {
     pub lost_canaries: Vec<String>,
     /// The nodes that are worse after their maintenance, and the last one that was deleted, in all runs.
     pub worse_nodes: Vec<WorseNode>,
+    /// When the last maintenance began that has succeeded, in all runs.
+    pub last_success: Option<Timestamp>,
     /// `None` until a node with predictable pods starts.
     pub predictions: Option<Predictions>,
     /// Nodes that were maintained within a day, in all runs.
@@ -207,6 +209,7 @@ impl Default for PlanState {
             awaiting_turn_since: None,
             lost_canaries: Vec::new(),
             worse_nodes: Vec::new(),
+            last_success: None,
             predictions: None,
             maintained: Vec::new(),
             jobs: Vec::new(),
@@ -271,6 +274,7 @@ impl PlanState {
             predictions: status.predictions.clone(),
             lost_canaries: status.lost_canaries.clone(),
             worse_nodes: status.worse_nodes.clone(),
+            last_success: status.last_success.as_ref().map(|time| time.0),
             maintained: status.maintained.clone(),
             jobs: status.jobs.clone(),
             job_attempts: status.job_attempts,

@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::claims::Claim;
-use crate::api::{WaitFor, names};
+use crate::api::{Capacity, WaitFor, names};
 use crate::cluster::Node;
 
 /// How long the pods must stay Ready after a reboot or an upgrade. A crashing container without a probe is Ready between its crashes.
@@ -29,6 +29,12 @@ pub struct NodeRecord {
     /// The plan's `timeouts.maintenance`.
     pub timeout: SignedDuration,
     pub ordered_at: Timestamp,
+    /// The boot in which a reboot was ordered. Earlier releases have not stored it.
+    #[serde(rename = "bootID", skip_serializing_if = "Option::is_none")]
+    pub boot_id: Option<String>,
+    /// The `status.lastSuccess` of the plan at that time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub previous_success: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub finished_at: Option<Timestamp>,
     /// The earliest end of the watch. Work that interrupts a watch inherits it.
@@ -43,6 +49,9 @@ pub struct NodeRecord {
     /// The end of the last earlier work that has succeeded.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub earlier_success: Option<Timestamp>,
+    /// The same, without upgrades that have kept the kernel.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub earlier_reboot: Option<Timestamp>,
     pub before: Versions,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<Versions>,
@@ -62,6 +71,18 @@ pub struct NodeRecord {
     /// Whether a person has accepted the node as this work has left it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub accepted: bool,
+    /// The last loss of CPUs or memory that a person has accepted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub resize: Option<Resize>,
+}
+
+/// A smaller machine that a person has accepted, because somebody may have resized the machines of a plan.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Resize {
+    pub plan: String,
+    pub at: Timestamp,
+    pub before: Capacity,
+    pub after: Capacity,
 }
 
 /// The time for which a canary must stay healthy.
@@ -132,6 +153,8 @@ pub struct Baseline {
     pub all_pods: bool,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub devices: BTreeMap<String, i64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub capacity: Option<Capacity>,
     /// The start-up taints that it had already.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub startup_taints: Vec<String>,
@@ -186,6 +209,7 @@ pub struct WatchedPod {
 /// A maintenance that has failed.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
+#[allow(clippy::struct_excessive_bools, reason = "the stored format has these keys")]
 pub struct Failure {
     pub plan: String,
     pub at: Timestamp,
@@ -207,6 +231,9 @@ pub struct Failure {
     /// Whether the node has shown that the ordered work was done.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub work_done: bool,
+    /// Whether it has shown that only after its deadline, and still has the same kernel.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub late: bool,
     /// The boot in which the node has failed, or has shown that work.
     #[serde(default, rename = "bootID", skip_serializing_if = "String::is_empty")]
     pub boot_id: String,
@@ -273,6 +300,18 @@ impl NodeRecord {
         if self.result == Some(WorkResult::Succeeded) { self.finished_at } else { self.earlier_success }
     }
 
+    /// Returns the end of the last such work that may have booted a new kernel. An upgrade of the kubelet alone has not.
+    pub fn last_reboot(&self) -> Option<Timestamp> {
+        if self.kind != Some(WaitFor::Upgrade) {
+            // An earlier release has stored only the success.
+            let earlier = self.earlier_reboot.or(self.earlier_success.filter(|_| self.boot_id.is_none()));
+            return if self.result == Some(WorkResult::Succeeded) { self.finished_at } else { earlier };
+        }
+        let has_new_kernel = self.after.as_ref().is_some_and(|after| after.kernel != self.before.kernel);
+        let has_rebooted = self.result == Some(WorkResult::Succeeded) && has_new_kernel;
+        if has_rebooted { self.finished_at } else { self.earlier_reboot }
+    }
+
     /// Returns since when the node needs work that has failed, and that nobody has accepted.
     pub fn unmet_need(&self) -> Option<Timestamp> {
         self.failure.as_ref().filter(|failure| !failure.retried)?;
@@ -322,6 +361,19 @@ impl NodeRecord {
     /// Whether plans wait for the node. An autoscaler that removed it would end their wait.
     pub fn holds_plans(&self) -> bool {
         self.stops_a_plan() || self.watch().is_some_and(|watch| watch.unhealthy_since.is_some())
+    }
+
+    /// Whether the node runs a version again that this work had replaced.
+    pub fn went_back(&self, node: &Node) -> bool {
+        self.after.as_ref().is_some_and(|after| self.before.are_back(after, node))
+    }
+
+    /// Whether the failed node came back after its deadline with the same kernel. Earlier releases have not stored that.
+    pub fn came_back_late(&self, node: &Node) -> bool {
+        let was_never_updated = self.last_failure.as_ref().is_some_and(|last| last.after.is_none());
+        self.failure
+            .as_ref()
+            .is_some_and(|it| it.late || (it.work_done && was_never_updated && self.is_rolled_back(node)))
     }
 
     /// Whether the node runs the kernel or the kubelet again that it had before its last failure.
@@ -390,5 +442,6 @@ impl Baseline {
         self.pods.clear();
         self.all_pods = false;
         self.devices.clear();
+        self.capacity = None;
     }
 }

@@ -85,3 +85,40 @@ fn a_component_that_does_not_work_gives_no_answer() {
     world.change("b", |node| node.ready = "Unknown".into());
     assert_eq!(["a", "b", "c"].map(|node| report(&world, node).needed), [None, None, Some(false)]);
 }
+
+#[test]
+fn a_plan_for_upgrades_does_not_answer_for_reboots() {
+    let spec = json!({"repeat": "WhenNeeded", "afterDrain": {"kubeletVersion": "v1.38.0"}});
+    let mut world = super::machines::fleet(&["a"], "Upgrade", &spec);
+    world.wait(30 * DAY);
+    world.run(None);
+    world.set_version("a", "v1.38.0");
+    world.after(1);
+    world.after(60);
+    let node = report(&world, "a");
+    assert!(node.last_success.is_some() && node.needed.is_none(), "{node:?}");
+    assert!(node.is_overdue(SignedDuration::from_secs(14 * DAY), world.now));
+}
+
+#[test]
+fn a_node_without_a_plan_is_a_warning_and_a_missing_plan_an_error() {
+    let unplanned = |world: &World, requires_plan| {
+        let plans = world.plans.readable.iter().map(AsRef::as_ref);
+        let problem = crate::planner::Unplanned::of(&world.cluster, plans, requires_plan).problem();
+        problem.map(|it| (it.is_error(), it.nodes.join(" ")))
+    };
+    let mut world = needing(&["a", "b"], &json!({}));
+    assert_eq!(unplanned(&world, true), None);
+    world.add_label("b", "pool", "other");
+    assert_eq!(unplanned(&world, true), Some((false, "b".to_owned())));
+    for other in [
+        json!({"nodes": {"when": [{"condition": "Hung"}]}}),
+        json!({"nodes": {"when": null}, "afterDrain": {"waitFor": "Upgrade", "kubeletVersion": "v1.38.0"}}),
+        json!({"preflightOnly": true}),
+    ] {
+        world.plans = weekly(&other).plans;
+        assert_eq!(unplanned(&world, true), Some((true, "a b".to_owned())), "{other}");
+    }
+    assert_eq!(unplanned(&world, false), Some((false, "a b".to_owned())));
+    assert_eq!(unplanned(&World::new().node("a"), true), None);
+}

@@ -82,6 +82,33 @@ fn two_lost(were_back: bool) -> World {
 }
 
 #[test]
+fn a_healthy_node_between_two_losses_ends_their_row_although_it_was_removed() {
+    for was_back in [true, false] {
+        let mut world = fleet(&["a", "b", "c", "d"], "Reboot", &weekly_spec(&json!({})));
+        for name in ["a", "b", "c", "d"] {
+            world.require_reboot(name);
+        }
+        for name in ["a", "b", "c"] {
+            assert!(world.announced(name), "{}", world.awaited_by("p"));
+            if was_back || name == "b" {
+                world.maintain(name);
+            }
+            if name == "b" {
+                world.after(30);
+            } else {
+                world.change(name, |node| node.ready = "Unknown".into());
+                world.add_taint(name, TAINT);
+                world.after(300);
+            }
+            world.cluster.delete_node(name);
+            world.after(1);
+            world.after(30);
+        }
+        assert!(world.announced("d"), "{}", world.awaited_by("p"));
+    }
+}
+
+#[test]
 fn the_first_lost_node_is_a_warning_and_the_second_stops_the_plan() {
     for were_back in [true, false] {
         let mut world = two_lost(were_back);

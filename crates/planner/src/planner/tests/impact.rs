@@ -152,3 +152,54 @@ fn a_known_system_needs_its_check_and_members_that_stay_apart() {
     assert_eq!(kinds(own.clone(), false), ["MembersShareNode"]);
     assert_eq!(kinds(own, true), [""; 0]);
 }
+
+#[test]
+fn a_replacement_would_preempt_a_member_of_a_database() {
+    use crate::cluster::{Placement, Resources};
+    let cpus = |amount: i64| Resources::new([("cpu".into(), amount * 1000), ("pods".into(), 1000)]);
+    for (free, is_named) in [(0, true), (2, false)] {
+        let mut world = weekly(&json!({})).service("db", &["b", "c"], Some(("maxUnavailable", 1))).service(
+            "ingress",
+            &["a"],
+            None,
+        );
+        for name in ["a", "b", "c"] {
+            let room = [("cpu".into(), (2 + free) * 1000), ("pods".into(), 110_000)];
+            world.set_node(name, |node| node.allocatable = Resources::new(room));
+        }
+        for (name, priority) in [("db-0", 0), ("db-1", 0), ("ingress-0", 1000)] {
+            let placement = Placement { requests: cpus(2), priority, ..Placement::default() };
+            world.set_pod(name, |pod| pod.placement = Some(Arc::new(placement)));
+        }
+        world.after(10);
+        let preempted = world.status("p").impact.iter().find(|it| it.reason == "PodsPreempted");
+        assert_eq!(
+            preempted.is_some_and(|it| it.message.contains("shop/db")),
+            is_named,
+            "{:?}",
+            said(&world)
+        );
+    }
+}
+
+#[test]
+fn a_stateful_set_creates_no_pod_behind_one_that_crashes() {
+    for (parallel, crashing, is_named) in
+        [(false, "db-0", true), (false, "db-2", false), (true, "db-0", false)]
+    {
+        let mut world = weekly(&json!({})).service("db", &["a", "b", "b"], None);
+        let ordinals = Ordinals { start: 0, parallel };
+        world.cluster.apply_workload(Workload {
+            kind: WorkloadKind::StatefulSet,
+            ordinals,
+            ..workload("db", 3)
+        });
+        for name in ["db-0", "db-1", "db-2"] {
+            let owner = OwnerRef { kind: "StatefulSet".into(), ..owner("db") };
+            world.set_pod(name, |pod| pod.owner = Some(Arc::new(owner)));
+        }
+        world.crash(crashing);
+        let named = world.status("p").impact.iter().any(|it| it.reason == "PodsNotRecreated");
+        assert_eq!(named, is_named, "{:?}", said(&world));
+    }
+}

@@ -82,7 +82,12 @@ impl World {
         self.set_pod(pod, |pod| {
             let (restarts, waiting) = (pod.restarts() + 1, Some("CrashLoopBackOff".into()));
             pod.ready = false;
-            pod.trouble = Some(Box::new(ContainerTrouble { restarts, waiting, unready_since: None }));
+            pod.trouble = Some(Box::new(ContainerTrouble {
+                restarts,
+                waiting,
+                unready_since: None,
+                previous_run: Some(5),
+            }));
         });
         self.run(None);
     }
@@ -156,6 +161,12 @@ impl World {
     pub fn awaited_by(&self, plan: &str) -> String {
         let waiting = self.status(plan).waiting_for.as_ref();
         waiting.map_or_else(String::new, |waiting| format!("{}: {}", waiting.reason, waiting.message))
+    }
+
+    /// Returns the errors in the status, for which `kubectl drainplan status` does not exit with 0.
+    pub fn errors(&self) -> String {
+        let errors = self.status("p").problems().iter().filter(|problem| problem.is_error());
+        errors.map(|it| format!("{}: {}", it.reason, it.to_message().whole())).collect::<Vec<_>>().join("\n")
     }
 
     pub fn set_version(&mut self, node: &str, version: &str) {

@@ -8,7 +8,7 @@ use super::*;
 const DAY: i64 = 24 * 3600;
 
 /// Three machines with the kernel 6.1 need a reboot, and `a` has its order.
-fn ordered(changes: &Value) -> World {
+pub(super) fn ordered(changes: &Value) -> World {
     let mut world = fleet(&["a", "b", "c"], "Reboot", &weekly_spec(changes));
     for name in ["a", "b", "c"] {
         world.set_node(name, |node| node.kernel_version = "6.1".into());
@@ -18,14 +18,14 @@ fn ordered(changes: &Value) -> World {
 }
 
 /// `a` has failed on the kernel 6.2.
-fn failed(changes: &Value) -> World {
+pub(super) fn failed(changes: &Value) -> World {
     let mut world = ordered(changes);
     world.break_on_boot("a");
     world
 }
 
 impl World {
-    fn boot(&mut self, name: &str, kernel: &str) {
+    pub(super) fn boot(&mut self, name: &str, kernel: &str) {
         self.change(name, |node| {
             node.boot_id = format!("{}+", node.boot_id).into();
             node.kernel_version = kernel.into();
@@ -43,7 +43,7 @@ impl World {
     }
 
     /// Repairs the pod of a node, and waits for as long as a stop needs to end by itself.
-    fn recover(&mut self, name: &str) {
+    pub(super) fn recover(&mut self, name: &str) {
         self.restart(&format!("agent-{name}"));
         self.after(600);
         self.after(600);
@@ -51,21 +51,27 @@ impl World {
 
     /// Does what `resume p --accept` does with `a`. Returns the effect that it names.
     fn accept(&mut self) -> String {
+        let [(node, effect)] = self.accept_all().try_into().unwrap();
+        assert_eq!(node, "a");
+        effect
+    }
+
+    /// Does what `resume p --accept` does. Returns each node with its effect.
+    pub(super) fn accept_all(&mut self) -> Vec<(String, String)> {
         let plans: Vec<DrainPlan> = self.plans.readable.iter().map(|plan| DrainPlan::clone(plan)).collect();
-        let of = |node| {
-            crate::planner::Acceptance::of(&plans[0], &plans, self.cluster.node(node).unwrap(), self.now)
-        };
-        assert!(of("b").is_none());
-        let acceptance = of("a").unwrap();
-        self.patch("a", NodeChange::Release, &acceptance.patch.unwrap());
+        let of = |node: &Arc<Node>| crate::planner::Acceptance::of(&plans[0], &plans, node, self.now);
+        let all: Vec<_> = self.cluster.nodes().filter_map(of).collect();
+        for acceptance in &all {
+            self.patch(&acceptance.node, NodeChange::Release, acceptance.patch.as_ref().unwrap());
+        }
         self.run(None);
         self.after(30);
-        acceptance.effect
+        all.into_iter().map(|it| (it.node, it.effect)).collect()
     }
 
     /// Creates the plan of `kubectl drainplan retry`, with a closed window and a check that gets no answer.
-    fn retry_if_required(&mut self) {
-        let spec = json!({"nodes": {"names": ["a"]}, "afterDrain": {"waitFor": "Reboot"},
+    pub(super) fn retry_if_required(&mut self, nodes: &[&str]) {
+        let spec = json!({"nodes": {"names": nodes}, "afterDrain": {"waitFor": "Reboot"},
             "windows": [{"schedule": "0 0 1 6 *", "duration": "1h"}], "checks": [{"name": "volumes", "query": "degraded"}]});
         *self = std::mem::replace(self, Self::new()).plan("retry", &spec);
         let now = k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(self.now);
@@ -210,7 +216,7 @@ fn a_retry_of_a_healthy_node_needs_no_window_and_after_a_rollback_returns_only_t
     for (kernel, goes_on) in [("6.3", true), ("6.1", false)] {
         let mut world = failed(&json!({}));
         world.boot("a", kernel);
-        world.retry_if_required();
+        world.retry_if_required(&["a"]);
         assert_eq!((world.phase("retry"), world.cordoned("a")), (PlanPhase::Completed, false));
         world.after(DAY);
         assert_eq!(world.announced("b"), goes_on);
@@ -222,7 +228,7 @@ fn a_retry_of_a_healthy_node_needs_no_window_and_after_a_rollback_returns_only_t
 #[test]
 fn a_retry_of_a_broken_node_waits_for_its_window() {
     let mut world = without_gpus();
-    world.retry_if_required();
+    world.retry_if_required(&["a"]);
     assert_eq!(world.phase("retry"), PlanPhase::Scheduled);
     world.assert_stopped();
 }

@@ -75,7 +75,7 @@ fn one_at_a_time_moves_pods_without_a_budget_singly() {
     world.replace_going(None);
     assert_eq!(evictions(&world.step()).len(), 0, "its replacement is not there");
     world.wait(120);
-    assert_eq!(evictions(&world.step()), ["web-2"], "but is not awaited for ever");
+    assert_eq!(evictions(&world.step()), ["web-2"], "but is not awaited for ever while another pod is Ready");
 }
 
 #[test]

@@ -24,11 +24,15 @@ fn a_reboot_does_not_spread_a_rollout_that_kubernetes_has_stopped() {
 
 #[test]
 fn a_pod_between_two_crashes_is_not_in_the_baseline() {
-    for (up_for, counts) in [(599, false), (600, true)] {
+    for (ran_for, up_for, counts) in [(599, 599, false), (599, 600, true), (600, 5, true)] {
         let mut world = fleet(&["a"], "Reboot", &json!({}));
         world.set_pod("agent-a", |pod| {
             pod.running.since = Running::seconds(START) - up_for;
-            pod.trouble = Some(Box::new(ContainerTrouble { restarts: 7, ..ContainerTrouble::default() }));
+            pod.trouble = Some(Box::new(ContainerTrouble {
+                restarts: 7,
+                previous_run: Some(ran_for),
+                ..ContainerTrouble::default()
+            }));
         });
         world.run(None);
         assert_eq!(world.record_of("a")["baseline"]["pods"].is_array(), counts);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::api::{DrainPlanSpec, NodePhase, WaitFor, WarningReason};
+use crate::api::{DrainPlanSpec, NodePhase, Problem, WaitFor, WarningReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
@@ -33,6 +33,19 @@ pub fn newer_than_target(spec: &DrainPlanSpec, nodes: &[&Arc<Node>]) -> Option<W
     let newer = nodes.iter().filter(|node| target.is_older_than(&node.kubelet_version));
     let newer: Vec<String> = newer.map(|node| format!("{} ({})", node.name, node.kubelet_version)).collect();
     (!newer.is_empty()).then(|| (WarningReason::NewerVersion, messages::newer_version(&newer, target)))
+}
+
+/// Warns of a waiting plan whose version is behind all its nodes. It starts no run, and so looks like a complete upgrade.
+pub fn too_old(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
+    let spec = &draft.plan.spec;
+    let target = spec.target_version().filter(|_| draft.is_waiting())?;
+    let selects = selection::matcher(&spec.nodes);
+    let mut nodes = ctx.cluster.nodes().filter(|node| selects(node)).peekable();
+    let example = &nodes.peek()?.kubelet_version;
+    let message = nodes
+        .all(|node| target.is_older_than(&node.kubelet_version))
+        .then(|| messages::version_too_old(target, example))?;
+    Some(Problem::warning(WarningReason::VersionTooOld.as_str(), message))
 }
 
 /// Warns if a worker is upgraded before a member that the plan selects.

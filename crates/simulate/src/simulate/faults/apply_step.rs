@@ -9,13 +9,13 @@ use super::pending::FaultEvent;
 use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
 use super::watches::{break_watch, fail_watch, repeat_watch, restart_server, resume_watch, stall_watch};
-use super::{agent, autoscaler, command, hooks, longhorn, rollout};
+use super::{agent, autoscaler, command, hooks, longhorn, new_pods, rollout};
 use crate::api::{
     DrainPlan, Eviction, IntOrPercent, Nodes, PlanDuration, PodPolicy, Repeat, Timeouts, names,
 };
 use crate::cluster::{BudgetKey, Node, NodeCondition, Pod, PodKey, Taint, Text, VolumeAttachment};
 use crate::memory::Permission;
-use crate::planner::Evict;
+use crate::planner::{Acceptance, Evict};
 use crate::simulate::components::NodeStep;
 use crate::simulate::disruption::{put_budget, wake_all_budgets};
 use crate::simulate::kubelet::{comes_back, revive_as, silence};
@@ -98,6 +98,7 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::DeletePod(workload, number) => delete_pod_by_hand(world, &workload, number),
         ScenarioStep::DeleteUnreadyPods(workload) => delete_unready_pods(world, &workload),
         ScenarioStep::BreakNewPods(workload) => break_new_pods(world, &workload),
+        ScenarioStep::FailNewPods(workload, fate) => new_pods::set(world, &workload, fate),
         ScenarioStep::EvictPod(workload, number) => evict_pod_by_hand(world, &workload, number),
         ScenarioStep::EvictByName(pod, uid) => evict(world, pod, uid),
         ScenarioStep::PutBudget(setup) => {
@@ -111,6 +112,7 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::CreatePlan(plan) => create_plan(world, *plan),
         ScenarioStep::EditPlan(plan, edit) => edit_plan(world, &plan, edit),
         ScenarioStep::DeletePlan(plan) => delete_plan(world, &plan),
+        ScenarioStep::Accept(plan) => accept(world, &plan),
         ScenarioStep::RollOut { workload, node, revision } => {
             rollout::replace_on(world, &workload, &node, revision);
         }
@@ -383,6 +385,27 @@ fn delete_plan(world: &mut WorldState, name: &str) {
     if plan.metadata.deletion_timestamp.is_none() {
         plan.metadata.deletion_timestamp = Some(Time(whole_second(world.now)));
         world.count_fault("plan deleted");
+        world.store.put_plan(plan);
+    }
+}
+
+/// Accepts the nodes that hold a plan, and the loss that stops it.
+fn accept(world: &mut WorldState, name: &str) {
+    let plans: Vec<DrainPlan> = world.store.plans().map(|plan| DrainPlan::clone(plan)).collect();
+    let Some(plan) = plans.iter().find(|plan| plan.metadata.name.as_deref() == Some(name)) else { return };
+    let accepted = |node: &Arc<Node>| {
+        let patch = Acceptance::of(plan, &plans, node, world.now)?.patch?;
+        node.patched(&patch, names::COMMAND_FIELD_MANAGER).ok()
+    };
+    let nodes: Vec<Node> = world.store.cluster().nodes().filter_map(accepted).collect();
+    for node in nodes {
+        world.store.put_node(node);
+    }
+    let mut worse = plan.status.iter().flat_map(|status| &status.worse_nodes);
+    if let Some(lost_at) = worse.find(|node| node.stops).and_then(|node| node.lost_at.as_ref()) {
+        let mut plan = plan.clone();
+        let annotations = plan.metadata.annotations.get_or_insert_default();
+        annotations.insert(names::LOSSES_ACCEPTED.to_owned(), lost_at.0.to_string());
         world.store.put_plan(plan);
     }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::longhorn_volumes::Longhorn;
-use super::scenario::{CallFault, ScenarioStep, Update};
+use super::scenario::{CallFault, NewPods, ScenarioStep, Update};
 use crate::api::DrainPlan;
 use crate::cluster::Text;
 use crate::memory::Memory;
@@ -81,6 +81,8 @@ pub struct PendingFaults {
     pub(in crate::simulate) kernels: BTreeMap<String, String>,
     /// The revision of each DaemonSet with a rolling update.
     pub(super) rollouts: BTreeMap<String, String>,
+    /// The workloads whose new pods fail.
+    pub(super) new_pods: BTreeMap<String, NewPods>,
     pub(super) hooks: Hooks,
 }
 

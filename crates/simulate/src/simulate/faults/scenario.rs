@@ -40,6 +40,8 @@ pub enum ScenarioStep {
     DeleteUnreadyPods(String),
     /// New pods of a workload start, and never become Ready.
     BreakNewPods(String),
+    /// New pods of a workload fail in a way that shows, or that ends (`None`).
+    FailNewPods(String, Option<NewPods>),
     /// A DaemonSet replaces its pod on a node by one of this revision.
     RollOut {
         workload: String,
@@ -69,6 +71,8 @@ pub enum ScenarioStep {
     CreatePlan(Box<DrainPlan>),
     EditPlan(String, PlanEdit),
     DeletePlan(String),
+    /// Runs `kubectl drainplan resume --accept` for a plan.
+    Accept(String),
     /// A query begins to return something or a template is missing (true), or that ends.
     SetFailing(String, bool),
     /// Deletes the Jobs of all plans.
@@ -160,6 +164,14 @@ impl NodeStep {
             Self::Release(node, plan) => ScenarioStep::Release(node, plan),
         }
     }
+}
+
+/// How the new pods of a workload fail.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum NewPods {
+    AreRefused,
+    Crash,
+    LackImage,
 }
 
 /// A change of a plan's spec.

@@ -57,12 +57,14 @@ pub fn pod_is_ready(world: &mut WorldState, pod: &Pod) {
 
 /// Crashes the container of a pod, and starts it again after a pause.
 pub fn crash_pod(world: &mut WorldState, pod: &Pod) {
-    let restarts = pod.restarts() + 1;
+    let (restarts, now) = (pod.restarts() + 1, world.now.as_second());
     world.store.edit_pod(&pod.key(), |pod| {
         pod.ready = false;
+        let previous_run = Some(now - i64::from(pod.running.since));
         pod.running = Running::default();
         let waiting = Some("CrashLoopBackOff".into());
-        pod.trouble = Some(Box::new(ContainerTrouble { restarts, waiting, unready_since: None }));
+        pod.trouble =
+            Some(Box::new(ContainerTrouble { restarts, waiting, unready_since: None, previous_run }));
     });
     world.after(BACK_OFF, Event::Pod { key: pod.key(), uid: pod.uid.clone(), step: PodStep::Restart });
 }

@@ -6,10 +6,10 @@ use std::sync::Arc;
 
 use crate::api::{DrainPlanSpec, NodeSignal, Outlook, PodPolicy, Reason};
 use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy};
-use crate::explain::{Explainer, Treatment};
+use crate::explain::{Explainer, Treatment, completion_limit};
 use crate::planner::pods::moving_pods::{nodes_afterwards, nodes_return};
 use crate::planner::pods::stranded::MAX_NODES;
-use crate::scheduler::{Reach, is_tied_to, without_node_among};
+use crate::scheduler::{Reach, is_tied_to, preempted_among, without_node_among};
 
 /// The drain of one node.
 pub struct Drain<'a, 'e> {
@@ -33,6 +33,7 @@ impl Drain<'_, '_> {
         let judgement = self.explainer.judge(pod, &self.policy);
         let is_spared = judgement.wait.is_some_and(|wait| {
             wait.outlook == Outlook::NeverClears
+                || wait.is_for_failed_replacement()
                 || matches!(
                     wait.reason,
                     Reason::AwaitingOperator | Reason::AwaitingCompletion | Reason::BudgetNeverAllows
@@ -83,8 +84,31 @@ impl Drain<'_, '_> {
             && self.cluster.nodes().any(|node| node.name != self.node.name && reach.selects(node))
     }
 
+    /// Whether a pod that runs to completion is likely to be stopped before its end. One that has outlasted the wait of its rule is.
+    pub fn cuts_off(&self, pod: &Pod) -> bool {
+        let Some(limit) = completion_limit(self.cluster, pod, &self.policy) else { return self.evicts(pod) };
+        let age = self.explainer.now().as_second() - i64::from(pod.running.since);
+        age >= limit.value().as_secs() && !(self.policy.honors_protection() && pod.protection.is_some())
+    }
+
     /// Returns the pods for which only a new node has room, if the scheduler sees the small ones first.
     pub fn left_over(&self) -> Vec<&Pod> {
+        self.without_room(&self.moving_pods())
+    }
+
+    /// Returns the pods of other nodes that would be preempted. Those with a negative priority exist to give way.
+    pub fn preempted(&self) -> Vec<Arc<Pod>> {
+        if self.running_pods().all(|pod| pod.priority() <= 0) {
+            return Vec::new();
+        }
+        let Some(candidates) = self.candidates() else { return Vec::new() };
+        let mut victims = preempted_among(self.cluster, self.node, &self.moving_pods(), &candidates);
+        victims.retain(|pod| pod.priority() >= 0 && !pod.terminating());
+        victims
+    }
+
+    /// Returns the pods whose replacements look for another node, in the order of the scheduler.
+    fn moving_pods(&self) -> Vec<&Pod> {
         let moves = |pod: &&Pod| {
             pod.restart_policy == RestartPolicy::Always
                 && !is_tied_to(self.cluster, pod, self.node)
@@ -94,7 +118,7 @@ impl Drain<'_, '_> {
         pods.sort_by_key(|pod| {
             (Reverse(pod.priority()), pod.placement.as_ref().map(|it| it.requests.amount("cpu")))
         });
-        self.without_room(&pods)
+        pods
     }
 
     /// Returns the budgets that have more pods without room than they can spare.
@@ -114,15 +138,22 @@ impl Drain<'_, '_> {
         by_budget.keys().map(|key| format!("{}/{}", key.namespace, key.name)).collect()
     }
 
-    /// Returns those pods that find no other node. In a large cluster room is taken for granted.
+    /// Returns those pods that find no other node.
     pub fn without_room<'p>(&self, pods: &[&'p Pod]) -> Vec<&'p Pod> {
+        let search =
+            |candidates: Vec<Arc<Node>>| without_node_among(self.cluster, self.node, pods, &candidates);
+        self.candidates().map(search).unwrap_or_default()
+    }
+
+    /// Returns the nodes that can take pods; `None` in a large cluster, where room is taken for granted.
+    fn candidates(&self) -> Option<Vec<Arc<Node>>> {
         if self.cluster.node_count() > MAX_NODES || !self.cluster.knows_all_nodes() {
-            return Vec::new();
+            return None;
         }
-        let mut candidates: Vec<Arc<Node>> = nodes_afterwards(self.cluster);
+        let mut candidates = nodes_afterwards(self.cluster);
         if self.retires_all_nodes() {
             candidates.retain(|node| !(self.is_selected)(node));
         }
-        without_node_among(self.cluster, self.node, pods, &candidates)
+        Some(candidates)
     }
 }

@@ -81,14 +81,18 @@ pub fn of_node(cluster: &Cluster, explainer: &Explainer<'_>, spec: &DrainPlanSpe
         if is_under_check(cluster, spec, pod) && drain.may_meet_sibling(pod) {
             impact.sharing_members.insert(workload_name(cluster, pod));
         }
+        if pod.ready && explainer.would_not_recreate(pod) && drain.evicts(pod) {
+            impact.not_recreated.insert(workload_name(cluster, pod));
+        }
         if pod.restart_policy != RestartPolicy::Always {
-            if drain.evicts(pod) && !is_hook_of_chart(pod) && !System::runs(pod) {
+            if drain.cuts_off(pod) && !is_hook_of_chart(pod) && !System::runs(pod) {
                 impact.lost_work.insert(workload_name(cluster, pod));
             }
         } else if let Some(why) = outage::of(&drain, pod) {
             impact.insert_outage(workload_name(cluster, pod), why);
         }
     }
+    impact.preempted = drain.preempted().iter().map(|pod| workload_name(cluster, pod)).collect();
     let may_grow = cluster.may_get_node_like(node);
     if may_grow || drain.policy.one_at_a_time().is_some() {
         let left_over = drain.left_over();

@@ -30,7 +30,12 @@ fn of_stop(draft: &PlanDraft<'_>, ctx: &Context<'_>, stop: &Stop, failed: &Stopp
     let lack = present.and_then(|(node, failure)| Health::of(ctx, node, &failure.baseline).problem(ctx));
     let (summary, message) = match StopEnd::parse(&failed.ends_by) {
         _ if present.is_none() => messages::stop_for_lost_node(failed),
-        Some(StopEnd::Acceptance) => messages::stop_after_rollback(failed, update.as_deref()),
+        _ if lack.is_none() && failed.retried_by.is_none() && ctx.came_back_late(name) => {
+            messages::stop_after_late_return(failed)
+        }
+        Some(StopEnd::Acceptance) if !ctx.came_back_late(name) => {
+            messages::stop_after_rollback(failed, update.as_deref())
+        }
         _ => messages::stop_for_failure(failed, update.as_deref(), lack.as_ref()),
     };
     let by_job = draft.state.nodes.get(name).filter(|state| state.ended_by(NodeReason::MaintenanceJobFailed));
@@ -81,8 +86,8 @@ fn still_fails(draft: &PlanDraft<'_>, ctx: &Context<'_>, listed: &NodeStatus) ->
 /// Whether the cause of a wait, such as a webhook or a lack of room, cannot be seen while no drain runs.
 fn shows_only_in_drain(pod: &WaitingPod) -> bool {
     use Reason::{
-        BudgetCountsNone, BudgetNeverAllows, BudgetSyncFailed, BudgetUnhealthy, LocalData, MultipleBudgets,
-        Protected, Unmanaged,
+        AwaitingReplacement, BudgetCountsNone, BudgetNeverAllows, BudgetSyncFailed, BudgetUnhealthy,
+        LocalData, MultipleBudgets, Protected, Unmanaged,
     };
     !matches!(
         Reason::parse(&pod.reason),
@@ -95,6 +100,7 @@ fn shows_only_in_drain(pod: &WaitingPod) -> bool {
                 | BudgetNeverAllows
                 | BudgetCountsNone
                 | BudgetUnhealthy
+                | AwaitingReplacement
         )
     )
 }

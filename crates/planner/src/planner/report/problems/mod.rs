@@ -6,11 +6,14 @@ mod holds;
 mod pods;
 
 use crate::api::words::number;
-use crate::api::{DrainPlanStatus, NodeReason, Problem, Problems, StallReason, WarningReason, compose};
+use crate::api::{
+    DrainPlanStatus, NeedState, NodeNeed, NodeReason, Problem, Problems, StallReason, WarningReason, compose,
+    condition,
+};
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::messages::remedies;
+use crate::planner::messages::{self, remedies};
 
 /// Returns the problems for a status whose other fields are complete.
 pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) -> Problems {
@@ -29,9 +32,16 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
     let is_of_set_up = |it: &Problem| {
         WarningReason::parse(&it.reason).is_some_and(|reason| reason != WarningReason::NodesWouldBlock)
     };
-    all.extend(draft.notes.foreseen.problems.iter().filter(|it| shows_all || is_of_set_up(it)).cloned());
+    let awaits_check = all.iter().any(|it| it.is_error() && it.reason == NodeReason::AwaitingCheck.as_str());
+    let is_told = |it: &Problem| awaits_check && it.reason == WarningReason::CheckCannotPass.as_str();
+    let foreseen = draft.notes.foreseen.problems.iter();
+    all.extend(foreseen.filter(|it| (shows_all || is_of_set_up(it)) && !is_told(it)).cloned());
     failures::add_of_run(draft, ctx, status, &mut all);
-    if draft.continues() && !is_stopped {
+    let dead = dead_nodes(draft, ctx, status, &all);
+    let is_held_by_them = dead.is_some()
+        && draft.findings.standby.as_ref().is_some_and(|it| it.reason == condition::NODES_HELD);
+    all.extend(dead);
+    if draft.continues() && !is_stopped && !is_held_by_them {
         all.extend(of_standstill(draft, ctx));
     }
     all.extend(failures::kept_cordoned(draft, ctx, status));
@@ -53,6 +63,27 @@ fn of_stall(draft: &PlanDraft<'_>) -> Option<Problem> {
         .filter(|_| *reason == StallReason::TooManySignals)
         .flat_map(|needs| &needs.faulty);
     (!is_of_nodes).then(|| Problem::error(reason.as_str(), message.clone()).on(signalled))
+}
+
+/// Names the nodes that need a standing plan, and have not been Ready for long. No run takes them.
+fn dead_nodes(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    status: &DrainPlanStatus,
+    told: &[Problem],
+) -> Option<Problem> {
+    let is_dead = |need: &&NodeNeed| {
+        need.state == NeedState::NotReady
+            && ctx
+                .cluster
+                .node(&need.name)
+                .is_some_and(|node| node.unready_since.is_none_or(|at| ctx.has_lasted(at)))
+            && !told.iter().any(|it| it.is_error() && it.is_on(&need.name))
+    };
+    let needs = status.needs.as_ref().filter(|_| !draft.plan.spec.suspend && !draft.is_preflight())?;
+    let dead: Vec<&NodeNeed> = needs.nodes.iter().filter(is_dead).collect();
+    let problem = Problem::error(NodeReason::NodeNotReady.as_str(), messages::dead_nodes(&dead)?);
+    Some(problem.on(dead.iter().map(|need| &need.name)))
 }
 
 /// Says why a plan does nothing, if that is as its spec wants it.

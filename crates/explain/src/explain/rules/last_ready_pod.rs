@@ -1,0 +1,79 @@
+//! The last Ready pod of a workload without a budget stays while a replacement has failed. Its own replacement would fail too.
+
+use super::case::Case;
+use crate::api::{Command, Message, Outlook, Remedy, compose};
+use crate::cluster::{OwnerRef, Pod, RestartPolicy, Workload};
+use crate::explain::facts::{owners, stateful_sets, unready};
+use crate::explain::judgement::Explanation;
+use crate::explain::messages;
+
+/// Explains such a pod. `has_time` says that a missing pod is not overdue yet.
+pub fn explain(case: &Case<'_, '_>, has_time: bool) -> Option<Explanation> {
+    let (cluster, pod) = (case.snapshot.cluster, case.pod);
+    if pod.restart_policy != RestartPolicy::Always || !works(case, pod) {
+        return None;
+    }
+    let (owner, workload) = owners::top(cluster, pod.owner.as_ref()?);
+    let wants =
+        usize::try_from(owners::replicas(cluster, owner, workload)?).ok().filter(|wants| *wants > 1)?;
+    let others = || owners::alive(cluster, &pod.namespace, &owner.uid).filter(|other| other.uid != pod.uid);
+    if others().any(|other| works(case, other)) {
+        return None;
+    }
+    let failing = others().filter(|other| other.is_failing() || is_in_crash_loop(case, other));
+    let (cause, remedy) = match failing.min_by_key(|other| &other.name) {
+        Some(other) => of_failing(case, other),
+        None if others().count() + 1 < wants => of_missing(case, owner, workload, has_time)?,
+        None => return None,
+    };
+    Some(Explanation {
+        outlook: Outlook::MayClear,
+        message: compose!(
+            "No PDB selects this pod, but it is the last Ready pod of {} {}, and {}. The plan keeps it until another pod works \
+             (spec.pods.unbudgeted: OneAtATime).",
+            owner.kind,
+            owner.name,
+            cause
+        ),
+        remedy,
+    })
+}
+
+fn works(case: &Case<'_, '_>, pod: &Pod) -> bool {
+    pod.ready
+        && !pod.terminating()
+        && !case.snapshot.memory.evictions.is_in_flight(&pod.uid)
+        && !is_in_crash_loop(case, pod)
+}
+
+/// A crashing container without a probe is Ready between its crashes.
+fn is_in_crash_loop(case: &Case<'_, '_>, pod: &Pod) -> bool {
+    pod.crash_loop_until().is_some_and(|until| !case.snapshot.clock.has_come(until))
+}
+
+fn of_failing(case: &Case<'_, '_>, pod: &Pod) -> (Message, Remedy) {
+    let cause = compose!("{} fails ({})", messages::pod(pod), unready::problem(case.snapshot.cluster, pod));
+    let look = Command::on_object("describe", "pod", &pod.namespace, &pod.name);
+    (cause, Remedy::run(format!("repair {}, whose events say why it fails", pod.name), look))
+}
+
+fn of_missing(
+    case: &Case<'_, '_>,
+    owner: &OwnerRef,
+    workload: Option<&Workload>,
+    has_time: bool,
+) -> Option<(Message, Remedy)> {
+    let cluster = case.snapshot.cluster;
+    // A StatefulSet creates the missing pod when the earlier ones have a node, and have started.
+    let earlier = workload.map(|set| stateful_sets::awaited_to_create(cluster, set)).unwrap_or_default();
+    let is_in_line = earlier.iter().any(|pod| !pod.terminating());
+    let cause = match owners::failure(cluster, owner) {
+        Some(why) => compose!("no replacement is created: {}", messages::quote(why)),
+        None if has_time || is_in_line => return None,
+        None => "no replacement is created".into(),
+    };
+    let look = Command::kubectl(["events", "-n", &case.pod.namespace, "--types=Warning"]);
+    let text =
+        format!("let {} {} create its pods again; the events say what prevents that", owner.kind, owner.name);
+    Some((cause, Remedy::run(text, look)))
+}

@@ -1,0 +1,89 @@
+//! With `OneAtATime`, the last Ready pod of a workload stays while a replacement has failed.
+
+use super::rehearsal::weekly;
+use super::*;
+use crate::api::Outlook;
+use crate::cluster::{ContainerTrouble, Running};
+
+/// Both pods of `web` ran on `a`. The first one is evicted, and has no replacement yet.
+fn half_drained() -> World {
+    let spec = over(&["a"], &json!({"pods": {"unbudgeted": "OneAtATime"}, "timeouts": {"node": "30m"}}));
+    let mut world = World::new().node("a").node("b").service("web", &["a", "a"], None).plan("p", &spec);
+    world.run(None);
+    assert_eq!(world.evicted, ["web-0"]);
+    world
+}
+
+fn replacement(world: &World, waiting: Option<&str>) -> Pod {
+    let trouble = ContainerTrouble { waiting: waiting.map(Into::into), ..ContainerTrouble::default() };
+    let new = pod("web-new", "web", Some("b"));
+    Pod { ready: false, created: Some(world.now), trouble: Some(Box::new(trouble)), ..new }
+}
+
+#[test]
+fn a_failed_replacement_keeps_it_until_the_deadline_of_the_node() {
+    let refuse = |world: &mut World| {
+        let replica_failure = Some("violates PodSecurity".into());
+        world.cluster.apply_workload(Workload { replica_failure, ..workload("web", 2) });
+    };
+    let crash = |world: &mut World| world.cluster.apply_pod(replacement(world, Some("CrashLoopBackOff")));
+    let pull = |world: &mut World| world.cluster.apply_pod(replacement(world, Some("ImagePullBackOff")));
+    let failures = [
+        (refuse as fn(&mut World), "violates PodSecurity"),
+        (crash, "CrashLoopBackOff"),
+        (pull, "ImagePullBackOff"),
+        (|_| {}, "no replacement is created"),
+    ];
+    for (fail, cause) in failures {
+        let mut world = half_drained();
+        fail(&mut world);
+        world.after(1799);
+        let waiting = &world.node_status("p", "a").waiting[0];
+        assert_eq!((&*waiting.reason, waiting.outlook), ("AwaitingReplacement", Outlook::MayClear));
+        assert!(waiting.message.contains(cause), "{}", waiting.message);
+        world.after(1);
+        assert_eq!((world.state("a"), world.evicted.len()), ("Failed TimedOut".to_owned(), 1), "{cause}");
+    }
+}
+
+#[test]
+fn a_replacement_between_two_crashes_does_not_count_as_ready() {
+    let mut world = half_drained();
+    let trouble = ContainerTrouble { restarts: 3, previous_run: Some(5), ..ContainerTrouble::default() };
+    let running = Running { since: Running::seconds(START), ..Running::default() };
+    world.cluster.apply_pod(Pod {
+        trouble: Some(Box::new(trouble)),
+        running,
+        ..pod("web-new", "web", Some("b"))
+    });
+    world.after(599);
+    assert_eq!(world.evicted.len(), 1);
+    world.after(1);
+    assert_eq!(world.evicted.len(), 2);
+}
+
+#[test]
+fn it_leaves_when_the_replacement_works_or_only_needs_time_or_a_node() {
+    let ready = |_: &World| pod("web-new", "web", Some("b"));
+    let slow = |world: &World| replacement(world, None);
+    let pending = |world: &World| Pod {
+        node: None,
+        phase: PodPhase::Pending,
+        unschedulable: Some("0/2 nodes are available".into()),
+        ..replacement(world, None)
+    };
+    for new in [ready, slow, pending] {
+        let mut world = half_drained();
+        world.cluster.apply_pod(new(&world));
+        world.after(120);
+        assert_eq!(world.evicted, ["web-0", "web-1"]);
+    }
+}
+
+#[test]
+fn a_waiting_plan_says_that_the_node_would_be_blocked() {
+    let mut world = weekly(&json!({"pods": {"unbudgeted": "OneAtATime"}})).service("web", &["a", "b"], None);
+    world.crash("web-1");
+    assert!(world.errors().contains("AwaitingReplacement: "), "{}", world.errors());
+    assert!(world.status("p").impact.is_empty(), "the plan would not take it down");
+}
