@@ -73,6 +73,15 @@ spec:
         summary: A node has needed plan {{ $labels.plan }} for {{ $value | humanizeDuration }}
         description: >-
           `kubectl drainplan status {{ $labels.plan }}` names the node, and says why the plan has not taken it.
+    - alert: DrainplanNoRebootPlan
+      expr: max(drainplan_reboot_plan_missing) > 0
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: Nodes need a reboot, and no repeating plan for reboots exists
+        description: >-
+          `kubectl drainplan status` names the nodes. Create the plan. If you reboot only by hand, set the chart's value
+          reboot.requirePlan to false.
     - alert: DrainplanPlanFailed
       expr: max by (phase) (drainplan_plans{phase="Failed"}) > 0
       labels: {severity: warning}

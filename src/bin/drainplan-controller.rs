@@ -116,6 +116,11 @@ struct Arguments {
     /// The reports are Events, metrics and chat messages. --explain-other-drains=false switches the reports off.
     #[arg(long, value_name = "BOOL", default_value_t = true, num_args = 0..=1, require_equals = true, default_missing_value = "true", action = ArgAction::Set)]
     explain_other_drains: bool,
+    /// Report an error if nodes need a reboot, and no repeating plan for reboots exists.
+    ///
+    /// If you reboot only by hand, write --require-reboot-plan=false.
+    #[arg(long, value_name = "BOOL", default_value_t = true, num_args = 0..=1, require_equals = true, default_missing_value = "true", action = ArgAction::Set)]
+    require_reboot_plan: bool,
     /// Do not run DrainPlans. Only report the drains of other programs, and PodDisruptionBudgets that would block a drain.
     ///
     /// The controller then writes only Events and its Lease. It needs no RBAC right to evict a pod or to change a node.
@@ -292,6 +297,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         max_cordoned_nodes: arguments.max_cordoned_nodes,
         budget_events: arguments.budget_events.value().unsigned_abs(),
         explains_other_drains: arguments.explain_other_drains,
+        requires_reboot_plan: arguments.require_reboot_plan && !arguments.read_only,
         is_read_only: arguments.read_only,
         kube_api_qps: arguments.kube_api_qps,
         notify: NotifyOptions { nodes: arguments.node_messages, ..arguments.chat.into() },

@@ -104,6 +104,9 @@
 {{- if $values.readOnly }}
 {{- $args = append $args "--read-only" }}
 {{- end }}
+{{- if not (dig "requirePlan" true ($values.reboot | default dict)) }}
+{{- $args = append $args "--require-reboot-plan=false" }}
+{{- end }}
 {{- if $values.components.jobs }}
 {{- $args = append $args "--jobs-namespace=drainplan-jobs" }}
 {{- end }}

@@ -69,6 +69,8 @@ pub struct Options {
     /// Time between two events on a budget that would block the next drain; zero for none.
     pub budget_events: Duration,
     pub explains_other_drains: bool,
+    /// Whether it is an error if nodes need a reboot, and no repeating plan for reboots exists.
+    pub requires_reboot_plan: bool,
     /// Whether the controller runs no plan, and writes only events and its Lease.
     pub is_read_only: bool,
     /// Requests per second, without watches and the lease; 0 means unlimited.
@@ -167,6 +169,7 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
         .follow_control_plane(members, clock)
         .report_idle(report_idle)
         .review_budgets(options.budget_events)
+        .require_reboot_plan(options.requires_reboot_plan.then(|| notifier.clone()))
         .explain_other_drains(options.explains_other_drains.then_some(notifier));
     let stop_events = CancellationToken::new();
     let loop_ended = stop_events.clone();
@@ -223,6 +226,7 @@ fn published_flags(options: &Options) -> Vec<(String, String)> {
         (names::MAX_CORDONED_NODES.to_owned(), limit),
         (names::JOBS_IN.to_owned(), options.outside.jobs_namespace.clone().unwrap_or_default()),
         (names::READ_ONLY.to_owned(), options.is_read_only.to_string()),
+        (names::REQUIRES_REBOOT_PLAN.to_owned(), options.requires_reboot_plan.to_string()),
     ]
 }
 

@@ -112,6 +112,12 @@ impl MainLoop {
         self
     }
 
+    /// With a notifier, reports that nodes need a reboot while no repeating plan for reboots exists.
+    pub fn require_reboot_plan(mut self, notifier: Option<Notifier>) -> Self {
+        self.reporter.require_reboot_plan(notifier);
+        self
+    }
+
     /// Reports what holds the drains of others. `None` switches that off.
     pub fn explain_other_drains(mut self, notifier: Option<Notifier>) -> Self {
         if let Some(notifier) = notifier {
@@ -303,6 +309,7 @@ impl MainLoop {
         let now = self.now();
         self.reporter.step_budget_review(&mut self.reconciler, now);
         self.reporter.step_other_drains(&mut self.reconciler, now);
+        self.reporter.look_for_unplanned_nodes(&self.reconciler, now);
     }
 
     /// Starts the requests that the reconciler wants now. Returns whether there are any.

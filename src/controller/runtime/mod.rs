@@ -13,6 +13,7 @@ mod eviction_cause;
 mod forecasts;
 pub(super) mod leadership;
 pub(super) mod main_loop;
+mod missing_plan;
 mod node_conditions;
 mod other_drains;
 mod plan_events;

@@ -3,19 +3,21 @@
 use std::time::Duration;
 
 use foldhash::HashSet;
+use jiff::Timestamp;
 use kube::ResourceExt as _;
 
 use super::budget_review::{BudgetReview, DueEvent};
 use super::chat::Notifier;
 use super::chat::message::ChatMessage;
 use super::events::Publisher;
+use super::missing_plan::MissingPlan;
 use super::other_drains::Told;
 use super::plan_events::{self, EventCooldown};
 use crate::api::{Command, Wording};
 use crate::cluster::Cluster;
 use crate::controller::process::metrics::Metrics;
 use crate::other_drains::Survey;
-use crate::planner::{CordonedNode, Decisions, UnreadablePlan};
+use crate::planner::{CordonedNode, Decisions, Unplanned, UnreadablePlan};
 use crate::reconciler::{EventBatch, Now, Reconciler};
 
 /// The source of the main loop's events and metrics.
@@ -28,6 +30,10 @@ pub struct Reporter {
     budget_review: Option<BudgetReview>,
     /// `None` when it is switched off.
     other_drains: Option<(Survey, Told, Notifier)>,
+    /// `None` when no plan for reboots is required.
+    missing_plan: Option<(MissingPlan, Notifier)>,
+    /// When the nodes without a plan were last counted.
+    counted_at: Option<Duration>,
     /// The uids of the plans that have their event about `--read-only`.
     not_run: HashSet<String>,
     /// The last change of a node that the metrics show.
@@ -43,6 +49,8 @@ impl Reporter {
             reported: HashSet::default(),
             budget_review: None,
             other_drains: None,
+            missing_plan: None,
+            counted_at: None,
             not_run: HashSet::default(),
             node_change: None,
             metrics,
@@ -57,6 +65,11 @@ impl Reporter {
     /// Switches on the reports about the drains of others.
     pub fn explain_other_drains(&mut self, notifier: Notifier) {
         self.other_drains = Some((Survey::default(), Told::default(), notifier));
+    }
+
+    /// Switches on the report about a missing plan for reboots.
+    pub fn require_reboot_plan(&mut self, notifier: Option<Notifier>) {
+        self.missing_plan = notifier.map(|notifier| (MissingPlan::default(), notifier));
     }
 
     /// Reports a decision, before the reconciler follows it.
@@ -109,10 +122,36 @@ impl Reporter {
         }
         if let Some((title, problem)) = told.due_message(&stuck, now.steady) {
             tracing::info!("{title}. {}", problem.message.whole());
-            let wording = Wording::new(None, jiff::Timestamp::now());
+            let wording = Wording::new(None, Timestamp::now());
             notifier.say(ChatMessage::new(title, &[problem], &wording, &Command::drainplan(["status"])));
         }
         self.metrics.set_other_drains(stuck);
+    }
+
+    /// Counts the nodes that need a reboot and have no plan, at most once a second. An unreadable plan may be theirs.
+    pub fn look_for_unplanned_nodes(&mut self, reconciler: &Reconciler, now: Now) {
+        if self.counted_at.is_some_and(|at| now.steady < at + Duration::from_secs(1)) {
+            return;
+        }
+        self.counted_at = Some(now.steady);
+        let plans = reconciler.plans().view().readable;
+        let requires_plan = self.missing_plan.is_some() && reconciler.plans().unreadable().next().is_none();
+        let unplanned = Unplanned::of(reconciler.cluster(), plans.iter().map(AsRef::as_ref), requires_plan);
+        self.metrics.set_unplanned(&unplanned);
+        if let Some((missing, notifier)) = &mut self.missing_plan
+            && missing.is_news(unplanned.lacks_plan, now.steady)
+        {
+            let (title, wording) =
+                ("drainplan has no plan for reboots", Wording::new(None, Timestamp::now()));
+            tracing::warn!("{title}, although nodes need one");
+            let problems = Vec::from_iter(unplanned.problem());
+            notifier.say(ChatMessage::new(
+                title.to_owned(),
+                &problems,
+                &wording,
+                &Command::drainplan(["status"]),
+            ));
+        }
     }
 
     /// Publishes one event on each plan that has not ended: a read-only controller does not run it.

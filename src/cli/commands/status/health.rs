@@ -12,6 +12,8 @@ use crate::cli::show::frame::Subject;
 use crate::cli::show::problems::{Pen, text_of};
 use crate::cli::show::{headline, plan_problems};
 use crate::cli::terminal::layout::Layout;
+use crate::cluster::Cluster;
+use crate::planner::Unplanned;
 
 /// How many plans the text shows, and how many lines of problems: for the worst plan, and for each other one.
 const MAX_PLANS: usize = 20;
@@ -32,6 +34,11 @@ pub struct Health {
     not_checked: Vec<&'static str>,
     /// All plans that have not completed, those that need attention first.
     plans: Vec<PlanHealth>,
+    /// The nodes that need a reboot, and that no plan for reboots selects.
+    nodes_without_plan: Vec<String>,
+    /// What that means. It is an error if no repeating plan for reboots exists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reboot_problem: Option<Problem>,
     /// Whether a Lease shows a controller that runs the plans.
     #[serde(skip)]
     has_controller: bool,
@@ -61,7 +68,11 @@ struct PlanHealth {
 
 impl Health {
     /// `plans` is `None` if they may not be listed.
-    pub async fn of(source: &Source, plans: Option<&[DeserializeGuard<DrainPlan>]>) -> Self {
+    pub async fn of(
+        source: &Source,
+        cluster: &Cluster,
+        plans: Option<&[DeserializeGuard<DrainPlan>]>,
+    ) -> Self {
         let mut health = Self {
             plans: plans.into_iter().flatten().filter_map(PlanHealth::of).collect(),
             ..Self::default()
@@ -72,8 +83,11 @@ impl Health {
                 .push("you may not list DrainPlans, so plans show only by the nodes that they hold");
         }
         let has_work = health.plans.iter().any(PlanHealth::needs_controller);
+        // A dump without plans may have left them out.
+        let mut requires_plan = plans.is_some_and(|plans| !plans.is_empty());
         if let Source::Live(live) = source {
             let leases = controller_lease::read(live.once()).await;
+            requires_plan = leases.as_deref().is_none_or(controller_lease::requires_reboot_plan);
             health.chat_problem = leases.as_deref().and_then(controller_lease::chat_problem);
             match leases {
                 Some(leases) if has_work => {
@@ -89,6 +103,13 @@ impl Health {
                 _ => {}
             }
         }
+        let readable =
+            plans.and_then(|all| all.iter().map(|it| it.0.as_ref().ok()).collect::<Option<Vec<_>>>());
+        if let Some(plans) = readable {
+            let unplanned = Unplanned::of(cluster, plans, requires_plan);
+            health.nodes_without_plan = unplanned.nodes.iter().map(ToString::to_string).collect();
+            health.reboot_problem = unplanned.problem();
+        }
         for plan in &mut health.plans {
             if health.controller_problem.is_some() && plan.needs_controller() {
                 plan.needs_attention = true;
@@ -103,6 +124,7 @@ impl Health {
 
     pub fn needs_attention(&self) -> bool {
         self.plans.iter().any(|plan| plan.needs_attention)
+            || self.reboot_problem.as_ref().is_some_and(Problem::is_error)
     }
 
     /// Whether the cause of a plan names a node already.
@@ -115,6 +137,7 @@ impl Health {
         let pen = Pen { layout, wording };
         let new = if self.needs_attention() { Problem::error } else { Problem::info };
         let mut general = Vec::from_iter(self.controller_problem.clone().map(|why| new("NoController", why)));
+        general.extend(self.reboot_problem.clone());
         general.extend(self.chat_problem.clone().map(|why| Problem::warning("ChatBroken", why)));
         general.extend(
             self.not_checked.iter().map(|why| Problem::warning("NotChecked", format!("Not checked: {why}"))),

@@ -94,7 +94,7 @@ pub async fn run(global: &Global) -> anyhow::Result<Outcome> {
          that have them"
     );
     let plans = source.plans().await?;
-    let health = Health::of(&source, plans.as_deref()).await;
+    let health = Health::of(&source, &cluster, plans.as_deref()).await;
     let mut running: Vec<DrainPlan> = plans.into_iter().flatten().filter_map(|plan| plan.0.ok()).collect();
     let holds_node = |plan: &DrainPlan| {
         let mut claims = cluster.marked_nodes().filter_map(|node| Claim::on(node));

@@ -31,6 +31,11 @@ pub fn is_read_only(leases: &[Lease]) -> bool {
     published(leases, names::READ_ONLY) == Some("true")
 }
 
+/// Whether it is an error if nodes need a reboot, and no plan for that exists.
+pub fn requires_reboot_plan(leases: &[Lease]) -> bool {
+    !is_read_only(leases) && published(leases, names::REQUIRES_REBOOT_PLAN) != Some("false")
+}
+
 /// Returns why the chat messages of the controller do not arrive.
 pub fn chat_problem(leases: &[Lease]) -> Option<Message> {
     let why = published(leases, names::CHAT_PROBLEM)?;

@@ -29,7 +29,7 @@ use prometheus_client::registry::{Registry, Unit};
 use crate::api::{DrainPlan, Finding};
 use crate::cluster::{BudgetKey, Cluster};
 use crate::other_drains::Stuck;
-use crate::planner::{CordonedNode, Waits};
+use crate::planner::{CordonedNode, Unplanned, Waits};
 use plans::PlanSeries;
 pub use plans::drain_durations;
 
@@ -53,6 +53,8 @@ pub struct Metrics {
     lease_writes: Counters,
     leader: Gauge,
     chat_broken: Gauge,
+    unplanned_nodes: Gauge,
+    reboot_plan_missing: Gauge,
     leader_transitions: Counter,
     marked_node_visits: Counter,
     plans: PlanSeries,
@@ -91,6 +93,8 @@ impl Metrics {
             lease_writes: write_results(&mut registry, LEASE_WRITES),
             leader: Gauge::default(),
             chat_broken: Gauge::default(),
+            unplanned_nodes: Gauge::default(),
+            reboot_plan_missing: Gauge::default(),
             leader_transitions: Counter::default(),
             marked_node_visits: Counter::default(),
             plans: PlanSeries::default(),
@@ -113,6 +117,16 @@ impl Metrics {
             "chat_broken",
             "1 while the URL of the chat is unusable or has lost the last message, else 0",
             metrics.chat_broken.clone(),
+        );
+        registry.register(
+            "nodes_without_reboot_plan",
+            "Nodes that need a reboot, and that no plan for reboots selects",
+            metrics.unplanned_nodes.clone(),
+        );
+        registry.register(
+            "reboot_plan_missing",
+            "1 while there are such nodes and no repeating plan for reboots exists although one is required, else 0",
+            metrics.reboot_plan_missing.clone(),
         );
         registry.register_collector(Box::new(metrics.plans.clone()));
         registry.register(
@@ -143,6 +157,12 @@ impl Metrics {
 
     pub fn set_chat_broken(&self, is_broken: bool) {
         self.chat_broken.set(is_broken.into());
+    }
+
+    /// Records the nodes that need a reboot and have no plan.
+    pub fn set_unplanned(&self, unplanned: &Unplanned) {
+        self.unplanned_nodes.set(i64::try_from(unplanned.nodes.len()).unwrap_or(i64::MAX));
+        self.reboot_plan_missing.set(unplanned.lacks_plan.into());
     }
 
     /// Counts an event of a watch.
@@ -199,6 +219,9 @@ impl Metrics {
     pub fn set_leader(&self, is_leader: bool) {
         self.leader.set(i64::from(is_leader));
         self.plans.set_leader(is_leader);
+        if !is_leader {
+            self.set_unplanned(&Unplanned::default());
+        }
         let was_leader = self.was_leader.swap(is_leader, Ordering::Relaxed);
         if is_leader && !was_leader {
             self.leader_transitions.inc();
