@@ -7,7 +7,7 @@ use std::sync::{Mutex, PoisonError};
 /// Declares the rules of a judge as constants, and lists them in `RULES`.
 macro_rules! rules {
     ($($name:ident = $text:expr;)+) => {
-        $(const $name: &str = $text;)+
+        $(pub const $name: &str = $text;)+
         pub const RULES: &[&str] = &[$($name),+];
     };
 }
@@ -18,6 +18,9 @@ struct Count {
     tested: u64,
     excused: u64,
 }
+
+/// A rule that a long run has tested less often may have met only its easiest case.
+const ENOUGH: u64 = 10;
 
 static COUNTS: Mutex<BTreeMap<&'static str, Count>> = Mutex::new(BTreeMap::new());
 
@@ -30,7 +33,7 @@ pub fn passes(rule: &'static str, holds: bool, has_excuse: bool) -> bool {
     holds || has_excuse
 }
 
-/// Returns a table of the rules. After a long run it is an error if one was never tested.
+/// Returns a table of the rules. After a long run it is an error if one was hardly tested.
 pub fn table(rules: &[&'static str], is_long: bool) -> Result<String, String> {
     let mut counts = COUNTS.lock().unwrap_or_else(PoisonError::into_inner).clone();
     for rule in rules {
@@ -40,8 +43,8 @@ pub fn table(rules: &[&'static str], is_long: bool) -> Result<String, String> {
     for (rule, Count { tested, excused }) in &counts {
         let _ = write!(text, "\n{tested:>10} {excused:>8}  {rule}");
     }
-    match counts.iter().find(|(_, count)| is_long && count.tested == 0) {
-        Some((rule, _)) => Err(format!("{text}\nnever tested: {rule}")),
+    match counts.iter().find(|(_, count)| is_long && count.tested < ENOUGH) {
+        Some((rule, _)) => Err(format!("{text}\ntested less than {ENOUGH} times: {rule}")),
         None => Ok(text),
     }
 }

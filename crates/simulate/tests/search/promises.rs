@@ -1,6 +1,6 @@
 //! The promises, checked against the truth about the machines.
 
-use drainplan_model::api::names;
+use drainplan_model::api::{Problem, names};
 use drainplan_model::cluster::Node;
 use drainplan_planner::planner::{Claim, CordonedNode, has_drained_label, selects};
 
@@ -111,7 +111,8 @@ pub fn updated(state: &mut State) {
     }
 }
 
-/// Whether a person has taken the node or its plans away, or a machine that it has to wait for is late or dead.
+/// Whether a person has taken the node or its plans away, or its machine was late. A dead or failed machine is an excuse only
+/// while a status reports an error.
 fn may_stay_unpatched(state: &State, index: usize) -> bool {
     let node = &state.nodes[index];
     let has_plan = state.plans.iter().flatten().any(|plan| {
@@ -120,12 +121,12 @@ fn may_stay_unpatched(state: &State, index: usize) -> bool {
     });
     // A standing plan leaves a node alone for a day after an uncordon, and skips the cordons of others.
     let is_taken = index == 0 && (state.person_has_decided || node.unschedulable);
-    let waits = state.nodes.iter().zip(&state.machines).enumerate().any(|(other, (its, machine))| {
-        machine.is_dead
-            || its.annotations.contains_key(names::LEFT_CORDONED)
-            || (other == index && machine.was_late)
-    });
-    !has_plan || is_taken || waits
+    let mut all = state.nodes.iter().zip(&state.machines);
+    let waits =
+        all.any(|(its, machine)| machine.is_dead || its.annotations.contains_key(names::LEFT_CORDONED));
+    let mut statuses = state.plans.iter().flatten().filter_map(|plan| plan.status.as_ref());
+    let is_reported = statuses.any(|status| status.problems().iter().any(Problem::is_error));
+    !has_plan || is_taken || state.machines[index].was_late || (waits && is_reported)
 }
 
 /// Checks a state in which nothing more happens by itself.

@@ -6,7 +6,8 @@ use drainplan_model::api::{DrainPlan, IntOrPercent};
 use drainplan_model::cluster::{only_plan, yaml_documents};
 use drainplan_planner::planner::Settings;
 use drainplan_simulate::simulate::{
-    BudgetSetup, Delay, MaintenanceSetup, NodeSetup, OwnerKind, Timing, Work, WorkloadSetup, World,
+    BudgetSetup, Delay, MaintenanceSetup, NodeSetup, OwnerKind, ScenarioStep, Timing, Work, WorkloadSetup,
+    World,
 };
 use serde_json::{Value, json};
 
@@ -30,12 +31,8 @@ pub fn storage_nodes() -> impl Iterator<Item = String> {
 /// Returns a cluster whose pods are Ready, with the controller.
 pub fn world(chance: &mut Chance, seed: u64) -> World {
     let limit = if chance.percent(70) { "20%" } else { "100%" };
-    // Rehearsals double the time of a year, so only each tenth one has them.
-    let settings = Settings {
-        max_cordoned_nodes: IntOrPercent::Percent(limit.to_owned()),
-        rehearses: seed % 10 == 1,
-        ..Settings::default()
-    };
+    let settings =
+        Settings { max_cordoned_nodes: IntOrPercent::Percent(limit.to_owned()), ..Settings::default() };
     let mut world = World::new(START, Timing::default(), settings, seed);
     for number in 0..3 {
         let mut member = node(&format!("control-{number}"), "control");
@@ -68,6 +65,10 @@ pub fn world(chance: &mut Chance, seed: u64) -> World {
     }
     world.set_maintenance("kernel-deadlock", job(Work::Reboot, true));
     world.set_maintenance(UPGRADES, job(Work::Upgrade, true));
+    let nodes: Vec<String> = world.store().cluster().nodes().map(|node| node.name.to_string()).collect();
+    for node in nodes {
+        world.apply(ScenarioStep::SignAgent(node));
+    }
     world.run(later(START, Duration::from_mins(2)));
     world.add_process();
     world

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use drainplan_model::api::DrainPlan;
 use drainplan_model::cluster::Text;
 use drainplan_planner::planner::{Claim, NodeChange};
 use drainplan_simulate::simulate::{BudgetSetup, Delay, PlanEdit, ScenarioStep, TraceEvent, Work, World};
@@ -15,7 +16,7 @@ use crate::chance::Chance;
 pub const DISK: &str = "ReadonlyFilesystem";
 const DEADLOCK: &str = "RuntimeHung";
 pub const DAY: SignedDuration = SignedDuration::from_hours(24);
-const MINUTE: SignedDuration = SignedDuration::from_mins(1);
+pub const MINUTE: SignedDuration = SignedDuration::from_mins(1);
 
 #[derive(Debug, Clone)]
 pub enum Happening {
@@ -55,6 +56,14 @@ pub enum Happening {
     Repair(String),
     /// A person replaces a bad version.
     CorrectVersion,
+    SwitchOff,
+    PowerCut,
+    /// A person who knows of a power cut runs `resume --accept` for a plan.
+    AcceptPowerCut(String),
+    ForgetPowerCut,
+    /// A person deletes the plan for reboots by mistake.
+    DeletePlan,
+    RestorePlan,
 }
 
 impl Happening {
@@ -80,6 +89,7 @@ impl Happening {
             | Self::RollOut
             | Self::Fault(_)
             | Self::ScaleUp
+            | Self::ForgetPowerCut
             | Self::Lock => None,
             _ => Some(""),
         }
@@ -98,6 +108,12 @@ pub struct Year {
     pub kernels: Kernels,
     /// The nodes whose kubelet has died of a fault, until their repair.
     pub dead: BTreeSet<String>,
+    /// The nodes whose package manager holds its lock.
+    pub locked: BTreeSet<String>,
+    /// The nodes that a power cut has booted, until a person has accepted them.
+    pub power_cut: BTreeSet<String>,
+    /// The plan that only git has.
+    pub deleted: Option<DrainPlan>,
     /// The workloads whose budgets block, and whether their teams know.
     pub blocked: BTreeMap<&'static str, bool>,
     /// When something has last happened that could be news, by its node or workload. The key of what concerns all is empty.
@@ -107,7 +123,7 @@ pub struct Year {
     /// The machines whose reboot the agent has asked for. Only these reboots boot a bad kernel.
     rebooting: BTreeSet<String>,
     patch_version: u32,
-    chance: Chance,
+    pub chance: Chance,
     agenda: BTreeMap<Timestamp, Vec<Happening>>,
 }
 
@@ -124,6 +140,9 @@ impl Year {
             broken: None,
             kernels: Kernels::default(),
             dead: BTreeSet::new(),
+            locked: BTreeSet::new(),
+            power_cut: BTreeSet::new(),
+            deleted: None,
             blocked: BTreeMap::new(),
             changed_at: BTreeMap::new(),
             ended_boots: BTreeMap::new(),
@@ -160,6 +179,8 @@ impl Year {
             (5, Happening::HarmlessEdit),
             (20, Happening::RollOut),
             (20, Happening::Lock),
+            (6, Happening::SwitchOff),
+            (4, Happening::DeletePlan),
             (50, Happening::Step(crash)),
         ];
         for (percent, happening) in percentages {
@@ -257,6 +278,7 @@ impl Year {
                 let name = format!("scaled-{:06}", self.chance.number(0, 999_999));
                 self.note_change(&name);
                 self.world.apply(ScenarioStep::AddNode(cluster::node(&name, "workers")));
+                self.world.apply(ScenarioStep::SignAgent(name.clone()));
                 let hours = self.chance.int(1, 14 * 24);
                 self.after(MINUTE * 60 * hours, Happening::ScaleDown(name));
             }
@@ -276,20 +298,34 @@ impl Year {
             }
             Happening::Freeze => {
                 let plans = self.plan_names();
-                let plan = self.chance.pick(&plans).expect("a plan").clone();
+                let Some(plan) = self.chance.pick(&plans).cloned() else { return };
                 self.world.apply(ScenarioStep::EditPlan(plan.clone(), PlanEdit::Suspend(true)));
                 self.after(DAY, Happening::Step(ScenarioStep::EditPlan(plan, PlanEdit::Suspend(false))));
             }
             Happening::Repair(name) => self.repair(name),
+            Happening::SwitchOff => self.switch_off(),
+            Happening::PowerCut => self.cut_power(),
+            Happening::AcceptPowerCut(plan) => self.accept_power_cut(plan),
+            Happening::ForgetPowerCut => self.power_cut.clear(),
+            Happening::DeletePlan => self.delete_plan(),
+            Happening::RestorePlan => {
+                let plan = self.deleted.take().expect("a deleted plan");
+                self.world.apply(ScenarioStep::CreatePlan(Box::new(plan)));
+            }
             Happening::Version { .. } | Happening::CorrectVersion | Happening::AskTeam(_) => {}
         }
+    }
+
+    /// Whether a node has only pods that belong to it, or that have finished.
+    pub fn is_empty(&self, node: &str) -> bool {
+        self.world.store().cluster().pods_on(node).all(|pod| pod.stays() || pod.finished_by_itself())
     }
 
     fn plan_names(&self) -> Vec<String> {
         self.world.store().plans().filter_map(|plan| plan.metadata.name.clone()).collect()
     }
 
-    fn node_names(&self) -> Vec<String> {
+    pub fn node_names(&self) -> Vec<String> {
         self.world.store().cluster().nodes().map(|node| node.name.to_string()).collect()
     }
 
@@ -340,6 +376,7 @@ impl Year {
                 if self.kernels.flaw.is_some() {
                     self.after(soon * 5, Happening::HarmlessEdit);
                 } else if self.chance.percent(1) {
+                    self.note_change("");
                     self.world.apply(ScenarioStep::Crash(0, Duration::from_mins(45)));
                 } else if self.chance.percent(2) {
                     self.after(soon, Happening::RollOut);
@@ -347,6 +384,10 @@ impl Year {
                     self.after(soon, Happening::Reclaim(node.name.to_string()));
                 }
             }
+            TraceEvent::StepApplied(ScenarioStep::SetLocked(node, true)) => {
+                self.locked.insert(node.clone());
+            }
+            TraceEvent::StepApplied(ScenarioStep::SetLocked(node, false)) => _ = self.locked.remove(node),
             TraceEvent::StepApplied(ScenarioStep::Reboot { node, away, .. })
                 if self.rebooting.remove(node) =>
             {
@@ -390,7 +431,7 @@ impl Year {
         let cluster = self.world.store().cluster();
         if cluster.node(&name).is_some_and(|node| node.unschedulable)
             || self.kernels.hit.contains_key(&name)
-            || cluster.pods_on(&name).any(|pod| !pod.stays())
+            || !self.is_empty(&name)
         {
             return self.after(DAY * 3, Happening::ScaleDown(name));
         }

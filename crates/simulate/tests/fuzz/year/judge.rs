@@ -10,25 +10,15 @@ use drainplan_simulate::simulate::{ScenarioStep, TraceEvent};
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
+use super::fine::Fine;
 use super::happenings::{DAY, DISK, Year};
 use super::kernels::Flaw;
-use crate::coverage::rules;
+use super::rules::{
+    BACKUP, BAD_UPDATE, BOUNDED, CONTENT, HEALTHY, KEPT_OUT, LASTING, NEWS, ORDERS, REASON, RETURN, SERVICE,
+    TURN,
+};
+use super::windows::is_for_reboots;
 use crate::invariants::verdict::{Verdict, hold, hold_unless};
-
-rules! {
-    ORDERS = "promise 1, only a cordoned and empty node reboots";
-    KEPT_OUT = "promise 2, a sick node stays out";
-    BAD_UPDATE = "promise 3, a bad update stops at the first node";
-    TURN = "promise 4, each node gets its turn or a message";
-    REASON = "promise 5, each cordon has a reason";
-    RETURN = "promise 3, a node with a bad update is not uncordoned";
-    LASTING = "promise 5, no cordon outlasts the answer of a person";
-    HEALTHY = "a healthy machine stalls no plan";
-    BOUNDED = "status and annotations stay small";
-    NEWS = "no news is sent twice";
-    CONTENT = "no message is empty";
-    SERVICE = "two plans do not take a service to zero pods";
-}
 
 /// The figures of all years together.
 #[derive(Default)]
@@ -52,6 +42,7 @@ struct Need {
 
 pub struct Judge<'f> {
     figures: &'f mut Figures,
+    pub fine: Fine,
     /// By plan and node.
     needs: BTreeMap<(String, Text), Need>,
     /// The blocking budgets that a message has named, each with the plan that has sent it.
@@ -63,23 +54,28 @@ pub struct Judge<'f> {
     sent: BTreeMap<String, Timestamp>,
     /// The plan that has last evicted a pod of the service without a budget, and when.
     evicted: Option<(String, Timestamp)>,
+    /// The Jobs that the present drain of each node has evicted.
+    cut_off: BTreeMap<Text, Text>,
 }
 
 impl<'f> Judge<'f> {
     pub fn new(figures: &'f mut Figures) -> Self {
         Self {
             figures,
+            fine: Fine::default(),
             needs: BTreeMap::new(),
             named: BTreeSet::new(),
             asked: BTreeMap::new(),
             cordoned_since: BTreeMap::new(),
             sent: BTreeMap::new(),
             evicted: None,
+            cut_off: BTreeMap::new(),
         }
     }
 
     pub fn fact(&mut self, year: &Year, fact: &TraceEvent) -> Verdict {
         let cluster = year.world.store().cluster();
+        self.fine.fact(year, fact);
         match fact {
             TraceEvent::RebootAsked { node } => self.ordered(year, node),
             TraceEvent::JobStarted { job, .. } => {
@@ -88,6 +84,10 @@ impl<'f> Judge<'f> {
             TraceEvent::NodePatched { before, after, .. } => self.patched(year, before, after),
             TraceEvent::StepApplied(ScenarioStep::Uncordon(node)) => {
                 self.asked.remove(node.as_str());
+                Ok(())
+            }
+            TraceEvent::Evicted { eviction, code: 201, .. } if eviction.pod.name.starts_with("backup") => {
+                self.cut_off.insert(eviction.node.clone(), eviction.pod.name.clone());
                 Ok(())
             }
             TraceEvent::Evicted { eviction, code: 201, .. } if eviction.pod.name.starts_with("web") => {
@@ -115,7 +115,10 @@ impl<'f> Judge<'f> {
         self.figures.reboots += 1;
         self.asked.insert(node.name.clone(), node.boot_id.clone());
         self.needs.retain(|(_, name), _| *name != node.name);
-        let is_empty = year.world.store().cluster().pods_on(&node.name).all(|pod| pod.stays());
+        let plan = Claim::on(node).and_then(|claim| year.world.store().plan(claim.plan));
+        let cut_off = self.cut_off.remove(&node.name).filter(|_| plan.is_some_and(|it| is_for_reboots(it)));
+        hold(BACKUP, cut_off.is_none(), || format!("{cut_off:?} was evicted from {}", node.name))?;
+        let is_empty = year.is_empty(&node.name);
         hold(ORDERS, node.unschedulable && is_empty, || format!("{node:?}"))
     }
 
@@ -131,6 +134,7 @@ impl<'f> Judge<'f> {
         let is_damaged = year.kernels.hit.contains_key(name)
             || year.kernels.well_at.get(name).is_some_and(|at| year.world.now() < *at)
             || year.dead.contains(name)
+            || year.power_cut.contains(name)
             || year.world.store().plans().any(|plan| is_sick(plan, after))
             || after.conditions.iter().any(|it| *it.kind == *DISK && &*it.status == "True")
             || year.broken.iter().any(|broken| broken.contains(name));
@@ -141,6 +145,7 @@ impl<'f> Judge<'f> {
             return Ok(());
         }
         self.cordoned_since.remove(&after.name);
+        self.cut_off.remove(&after.name);
         hold(ORDERS, self.asked.get(&after.name) != Some(&after.boot_id), change)?;
         hold(RETURN, !year.broken.iter().any(|broken| broken.contains(&*after.name)), change)?;
         // A retry can boot another bad kernel, whose crash is still to come.
@@ -237,7 +242,9 @@ impl<'f> Judge<'f> {
             hold(BAD_UPDATE, broken.len() == 1, || format!("{broken:?}"))?;
         }
         self.named.retain(|(budget, _)| year.blocked.contains_key(budget.as_str()));
+        self.fine.look(year)?;
         let store = year.world.store();
+        self.needs.retain(|(plan, _), _| store.plan(plan).is_some());
         for node in store.cluster().nodes() {
             self.look_at_cordon(year, node)?;
             for plan in store.plans() {
@@ -269,8 +276,7 @@ impl<'f> Judge<'f> {
 
     fn look_at_need(&mut self, year: &Year, plan: &DrainPlan, node: &Node) -> Verdict {
         let (spec, now, key) = (&plan.spec, year.world.now(), (plan.name_any(), node.name.clone()));
-        let is_empty =
-            || node.unschedulable && year.world.store().cluster().pods_on(&node.name).all(|pod| pod.stays());
+        let is_empty = || node.unschedulable && year.is_empty(&node.name);
         let is_needed = match spec.target_version() {
             Some(target) => !target.is_reached_by(&node.kubelet_version),
             None if spec.nodes.watches_faults() => is_sick(plan, node),

@@ -3,10 +3,14 @@
 //! The invariants of the fuzzer say what must never happen. The year also checks that the work gets done.
 
 pub mod cluster;
+mod fine;
 mod happenings;
 mod judge;
 mod kernels;
+mod mishaps;
 mod person;
+mod rules;
+mod windows;
 
 use drainplan_model::api::{NodePhase, PlanPhase, names};
 use drainplan_planner::planner::{events_between, notices};
@@ -35,7 +39,7 @@ pub fn run(first: u64, years: u64, weeks: u64) -> Result<String, String> {
             )
         })?;
     }
-    let rules = crate::coverage::table(judge::RULES, years * weeks >= LONG_RUN)?;
+    let rules = crate::coverage::table(rules::RULES, years * weeks >= LONG_RUN)?;
     Ok(format!("{years} times {weeks} weeks from seed {first} on keep the promises\n{figures}\n{rules}"))
 }
 
@@ -51,7 +55,18 @@ fn play(year: &mut Year, judge: &mut Judge<'_>) -> Verdict {
             }
         }
         judge.look(year)?;
-        let next = next_announced(&year.world).min(year.next_happening());
+        let mut next = next_announced(&year.world);
+        for (plan, window) in windows::coming(year) {
+            let eve = window.opens - windows::EVE;
+            if year.world.now() < eve {
+                next = next.min(eve);
+            } else {
+                judge.fine.ask(year, &plan, window);
+                year.start_backup();
+                next = next.min(window.opens);
+            }
+        }
+        let next = next.min(year.next_happening());
         year.world.skip_to(next);
     }
     Ok(())
@@ -71,7 +86,10 @@ fn follow(year: &mut Year, judge: &mut Judge<'_>, fact: &TraceEvent) -> Verdict 
     for notice in notices(before, status, &events_between(name, before.status.as_ref(), status)) {
         year.log(|| format!("{name} {}: {}", notice.verb, notice.sentence));
         judge.message(year, plan, &notice)?;
-        for action in person::reads(&notice) {
+        if notice.verb == "has completed" {
+            year.risk_power_cut();
+        }
+        for action in person::reads(name, &notice) {
             // The cause is corrected before an uncordon lets the plan go on.
             let is_uncordon = matches!(action, Happening::Repair(_));
             year.after(DAY + SignedDuration::from_mins(is_uncordon.into()), action);
