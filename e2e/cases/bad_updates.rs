@@ -1,12 +1,12 @@
 //! The commands of the guide "A bad update".
 
-use anyhow::Result;
-use drainplan::api::{PlanPhase, names};
+use anyhow::{Result, ensure};
+use drainplan::api::{DrainPlanStatus, PlanPhase, names};
 use harness::{CaseEnv, PlanRun, cordoned, nodes};
 use serde_json::json;
 
 use super::case::{Case, alone, shared};
-use super::fleet::{boot, label, maintaining, set_crashing, with_agents};
+use super::fleet::{boot, label, maintaining, reboot, set_crashing, with_agents};
 use super::new_plans::answers;
 use super::paste::paste;
 use super::support::{TIMEOUT, apply_change, says};
@@ -16,6 +16,8 @@ pub fn cases() -> Vec<Case> {
         shared!(480, a_rollback_returns_one_node_until_a_person_accepts),
         // Its taint would tell the previews of other cases of an autoscaler.
         alone!(481, two_lost_nodes_stop_the_plan_until_a_person_accepts),
+        // The size of the cluster decides how many nodes are cordoned, and `status` sees all plans.
+        alone!(482, one_retry_ends_the_stop_after_a_power_cut),
     ]
 }
 
@@ -86,9 +88,50 @@ async fn two_lost_nodes_stop_the_plan_until_a_person_accepts(env: CaseEnv) -> Re
     plan.shows("the stop", TIMEOUT, |status| status.stalled_reason() == Some("NodeNotBack")).await?;
     env.node_until(c, "it still waits", |node| !cordoned(node)).await?;
     let said = paste(&env, &plan, "--accept").await?;
-    anyhow::ensure!(said.contains("it was deleted"), "{said}");
+    ensure!(said.contains("it was deleted"), "{said}");
     env.node_in_maintenance(c).await?;
     end(&env, &plan, c).await
+}
+
+async fn one_retry_ends_the_stop_after_a_power_cut(env: CaseEnv) -> Result<()> {
+    let all = with_agents(&env, ["a", "b"]).await?;
+    let plan = patch_day(&env, &all).await?;
+    for node in &all {
+        reboot(&env, "agent", node).await?;
+    }
+    plan.shows("the end of the run", TIMEOUT, DrainPlanStatus::run_has_ended).await?;
+    for node in &all {
+        set_crashing(&env, "agent", node, true).await?;
+    }
+    plan.shows("two unhealthy nodes", TIMEOUT, |status| status.worse_nodes.len() == 2).await?;
+    for node in &all {
+        nodes::tells(env.client(), node, json!({"bootID": "after the power cut"})).await?;
+        set_crashing(&env, "agent", node, false).await?;
+    }
+    plan.shows("a healthy node that needs a person", TIMEOUT, |status| {
+        status.stopped_by.iter().any(|node| node.ends_by == "Retry" && node.problem.is_none())
+    })
+    .await?;
+
+    let name = &plan.name;
+    answers(&env, &format!("retry {name}"), 0, &["retrying 2 nodes"]).await?;
+    let retry = PlanRun::watch(env.client(), &format!("{name}-run-1-retry")).await?;
+    let status = retry.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(status.nodes.iter().all(|node| node.started_at.is_none()), "a node was drained: {status:#?}");
+    plan.shows("the end of the stop", TIMEOUT, |status| {
+        status.stopped_by.is_empty() && status.worse_nodes.len() < 2
+    })
+    .await?;
+    for node in &all {
+        env.node_until(node, "it is in service", |node| !cordoned(node)).await?;
+    }
+
+    plan.delete().await?;
+    plan.gone(TIMEOUT).await?;
+    label(&env, &all[0], names::REBOOT_REQUIRED, Some("true")).await?;
+    answers(&env, "status", 3, &["1 node needs a reboot", "no repeating plan for reboots exists"])
+        .await
+        .map(drop)
 }
 
 /// Deletes the plan. The uncordon ends its wait for the last reboot.

@@ -20,6 +20,7 @@ mod pods;
 mod reboots;
 mod requests;
 mod standing;
+mod waits;
 mod watch;
 
 use std::path::{Path, PathBuf};
@@ -55,6 +56,8 @@ const CASES: &[Case] = cases![
     chart::the_plan_follows_its_values_with_helm_3,
     chart::the_plan_follows_its_values_with_helm_4,
     watch::work_that_never_begins_leaves_no_cordon,
+    waits::a_refused_replacement_keeps_the_last_pod,
+    waits::a_running_job_ends_before_its_node_is_drained,
     reboots::replaces_kured,
     reboots::the_command_reboots_nodes_now,
     forecasts::forecasts_after_restarts_of_kubelets,

@@ -53,6 +53,33 @@ kind: Service
 metadata: {name: abrupt, labels: {app: abrupt}}
 spec: {selector: {app: abrupt}, ports: [{port: 80, targetPort: 8080}]}
 ---
+# Two replicas without a budget.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: pair, labels: {app: pair}}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: pair}}
+  template:
+    metadata: {labels: {app: pair}}
+    spec:
+      containers:
+      - {name: main, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait']}
+---
+# It runs on n1 until it has the file /done, and an eviction fails it for good.
+apiVersion: batch/v1
+kind: Job
+metadata: {name: backup, labels: {app: backup}}
+spec:
+  backoffLimit: 0
+  template:
+    metadata: {labels: {app: backup}}
+    spec:
+      restartPolicy: Never
+      nodeSelector: {kubernetes.io/hostname: n1}
+      containers:
+      - {name: main, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 143" TERM; until [ -e /done ]; do sleep 1; done']}
+---
 # Its budget never allows an eviction, so it needs a surge.
 apiVersion: apps/v1
 kind: Deployment
