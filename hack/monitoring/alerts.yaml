@@ -124,6 +124,26 @@ tests:
           `kubectl get drainplans -o wide` says what to correct. If a plan may have no node at times, set nodes.whenNone:
           Complete.
 
+- name: the plan for reboots is missing for longer than an install takes
+  interval: 1m
+  input_series:
+  - series: drainplan_reboot_plan_missing{pod="a"}
+    values: 0 1x5 0 1x20
+  - series: drainplan_reboot_plan_missing{pod="b"}
+    values: 0x30
+  alert_rule_test:
+  - alertname: DrainplanNoRebootPlan
+    eval_time: 17m
+  - alertname: DrainplanNoRebootPlan
+    eval_time: 18m
+    exp_alerts:
+    - exp_labels: {severity: warning}
+      exp_annotations:
+        summary: Nodes need a reboot, and no repeating plan for reboots exists
+        description: >-
+          `kubectl drainplan status` names the nodes. Create the plan. If you reboot only by hand, set the chart's value
+          reboot.requirePlan to false.
+
 - name: evictions that are denied for longer than an operator needs
   interval: 1m
   input_series:
