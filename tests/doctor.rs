@@ -124,6 +124,7 @@ fn derives_the_budget_of_a_database_with_one_instance() {
         ("instances: 1", 3, "writes PDB shop/db-primary for Cluster db"),
         ("storage: {size: 1Gi}", 3, "1 of 1 PDB will block a drain"),
         ("instances: 2", 0, "no PDB was found"),
+        ("instances: \"${N}\"", 0, "no PDB was checked; not checked: PDB db-primary"),
         ("instances: 1, enablePDB: false", 0, "no PDB was found"),
         ("instances: 1, nodeMaintenanceWindow: {inProgress: true}", 0, "no PDB was found"),
     ] {
@@ -139,8 +140,9 @@ fn ends_with_what_was_not_checked() {
         (format!("{release}{}", app(3)), "1 PDB checked, and none blocks a drain"),
     ] {
         let said = Folder::new("unchecked", &[("app.yaml", &text)]).doctor(&[]).1;
-        let end =
-            format!("{result}; to check what Flux or Argo CD deploys by 1 object, run doctor on the cluster");
+        let end = format!(
+            "{result}; not checked: 1 object of Flux or Argo CD; run doctor on the cluster for these"
+        );
         assert!(said.trim_end().ends_with(&end), "{said}");
     }
 }

@@ -54,7 +54,7 @@ pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
         );
         ensure!(!manifests.is_empty(), "{note}");
         report.notes.push(note);
-        report.unread.push(format!("the charts, bases or plugins of {folders}"));
+        report.unchecked_sources.insert(format!("the charts, bases or plugins of {folders}"));
         report.unrendered = notes.unrendered;
         report.is_incomplete = true;
     }
@@ -103,6 +103,7 @@ fn check(
             }
         }
         name_autoscalers(&mut found, &cluster, &manifests);
+        report.unchecked_sources.extend(operators::undecided(&manifests));
         for (diagnosis, file) in operators::blocking_budgets(&manifests, &budgets) {
             if is_selected(&diagnosis.budget.namespace) {
                 files.insert(diagnosis.budget.clone(), file);
@@ -132,6 +133,7 @@ fn check(
         );
     }
     report.budgets = checked.len();
+    report.is_incomplete = !report.unchecked_sources.is_empty();
     note_deployers(&mut report, manifests);
     // The workload of a shared budget need not be in each environment.
     report.not_checked.retain(|of| {
@@ -210,10 +212,10 @@ fn note_deployers(report: &mut DoctorReport, objects: &[Manifest]) {
     let (_, kind, name) = manifests::name(&first.object);
     let objects = super::report::count(deployers.len(), "object");
     report.notes.push(format!(
-        "Not checked: the paths, patches and charts of {objects} of Flux or Argo CD, such as {kind} {name}. Name such a path with --from, or run doctor on the cluster."
+        "Not checked: the paths, patches and charts of {objects} of Flux or Argo CD, such as {kind} {name}. Name such a path with --from, or pipe the output of helm template into --from -."
     ));
-    report.unread.push(format!("what Flux or Argo CD deploys by {objects}"));
-    report.is_incomplete =
+    report.unchecked_sources.insert(format!("{objects} of Flux or Argo CD"));
+    report.is_incomplete |=
         report.budgets == 0 || deployers.iter().any(|of| of.object.pointer("/spec/patches/0").is_some());
 }
 

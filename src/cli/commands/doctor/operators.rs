@@ -2,7 +2,7 @@
 
 use super::manifests::{self, Budgets};
 use super::repairs::Diagnosis;
-use crate::api::Finding;
+use crate::api::{Finding, visible_line};
 use crate::cluster::{BudgetKey, Manifest, SingleInstance, System};
 use crate::explain::BudgetProblem;
 
@@ -25,4 +25,16 @@ pub fn blocking_budgets<'m>(objects: &[&'m Manifest], written: &Budgets) -> Vec<
         (!written.contains_key(&diagnosis.budget)).then_some((diagnosis, file.as_str()))
     };
     objects.iter().copied().filter_map(diagnose).collect()
+}
+
+/// Names the PDBs that would block with one instance, where the number of instances is a variable without a default.
+pub fn undecided(objects: &[&Manifest]) -> Vec<String> {
+    let name = |manifest: &&Manifest| {
+        manifest.object.pointer("/spec/instances")?.as_str()?;
+        let mut with_one = manifest.object.clone();
+        *with_one.pointer_mut("/spec/instances")? = 1.into();
+        let (_, budget) = System::with_blocking_budget(&with_one)?;
+        Some(format!("PDB {}, whose number of instances is a variable", visible_line(&budget)))
+    };
+    objects.iter().filter_map(name).collect()
 }

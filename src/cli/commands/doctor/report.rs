@@ -49,8 +49,8 @@ pub struct DoctorReport {
     #[serde(skip)]
     pub unreadable: usize,
     /// The sources that may have more budgets, in words.
-    #[serde(skip)]
-    pub unread: Vec<String>,
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub unchecked_sources: BTreeSet<String>,
     /// Whether a GitOps tool patches the objects, or deploys all budgets from elsewhere.
     #[serde(skip)]
     pub is_incomplete: bool,
@@ -246,10 +246,13 @@ impl DoctorReport {
         let result = match (blocking, self.budgets.saturating_sub(unchecked)) {
             (1.., _) => Some(format!("{blocking} of {all} will block a drain")),
             (0, 0) if unchecked > 0 => None,
-            (0, 0) if self.unreadable + self.unread.len() > 0 => Some("no PDB was checked".to_owned()),
+            (0, 0) if self.unreadable + self.unchecked_sources.len() > 0 => {
+                Some("no PDB was checked".to_owned())
+            }
             (0, 0) => Some("no PDB was found".to_owned()),
             (0, checked) => Some(format!("{} checked, and none blocks a drain", count(checked, "PDB"))),
         };
+        let sources: Vec<&str> = self.unchecked_sources.iter().map(String::as_str).collect();
         let parts = [
             result,
             (fixable > 0).then(|| {
@@ -258,8 +261,8 @@ impl DoctorReport {
             (unchecked > 0).then(|| format!("{} not checked", count(unchecked, "PDB"))),
             (self.unreadable > 0)
                 .then(|| format!("{} in the files (see above)", count(self.unreadable, "error"))),
-            (!self.unread.is_empty())
-                .then(|| format!("to check {}, run doctor on the cluster", self.unread.join(" and "))),
+            (!sources.is_empty())
+                .then(|| format!("not checked: {}; run doctor on the cluster for these", sources.join(", "))),
         ];
         let line = parts.into_iter().flatten().collect::<Vec<_>>().join("; ");
         // A line break would cut the command.
