@@ -168,6 +168,7 @@ pub fn run_within(
             if status.run_has_ended() && !is_earlier {
                 course.end(status, world.now());
                 course.add_unstarted(&question.cluster, &plan, status);
+                course.add_dead(status);
                 // The last node has just been uncordoned.
                 let settled = world.now() + SETTLING;
                 while step(&mut world, settled)? {
@@ -423,6 +424,18 @@ impl Course {
                 course.reason = Some(NodeReason::PlanEnded.to_string());
                 course.message = Some(format!("the plan ends before this node is drained: {why}"));
             }
+        }
+    }
+
+    /// Adds the nodes that need a standing plan, and that no run takes because they are not Ready.
+    fn add_dead(&mut self, status: &DrainPlanStatus) {
+        let needs = status.needs.iter().flat_map(|needs| &needs.nodes);
+        for need in needs.filter(|need| need.state == NeedState::NotReady) {
+            self.nodes.entry(need.name.clone()).or_insert_with(|| NodeCourse {
+                reason: Some(NodeReason::NodeNotReady.to_string()),
+                message: Some("the node needs the plan, but is not Ready: repair or delete it".to_owned()),
+                ..NodeCourse::default()
+            });
         }
     }
 

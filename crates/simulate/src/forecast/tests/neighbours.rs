@@ -99,3 +99,16 @@ fn an_instance_manager_needs_no_crd_in_the_dump_and_moves_to_no_other_node() {
     let waits: Vec<_> = answer.nodes.iter().map(|node| (node.blocked, node.waits.len())).collect();
     assert_eq!(waits, [(false, 1), (false, 0)], "{answer:#?}");
 }
+
+#[test]
+fn a_dead_node_that_needs_a_standing_plan_is_blocked() {
+    let mut objects = Objects::nodes(&["a", "b", "c"]);
+    for name in ["a", "b"] {
+        edit(&mut objects, name, &json!({"metadata": {"labels": {"old": "true"}}}));
+    }
+    edit(&mut objects, "b", &json!({"status": {"conditions": [{"type": "Ready", "status": "Unknown"}]}}));
+    let spec = json!({"nodes": {"names": ["a", "b", "c"], "when": [{"label": "old"}]}, "repeat": "WhenNeeded", "afterDrain": {"waitFor": "Reboot"}});
+    let answer = forecast(&objects.ask(&spec)).unwrap();
+    let nodes: Vec<_> = answer.nodes.iter().map(|node| (&*node.name, node.blocked)).collect();
+    assert!(nodes.contains(&("a", false)) && nodes.contains(&("b", true)), "{answer:#?}");
+}
