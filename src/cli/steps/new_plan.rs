@@ -36,7 +36,7 @@ pub fn manifest(name: &str, spec: &Value) -> anyhow::Result<Value> {
             .iter()
             .filter_map(PodRule::completion_limit)
             .all(|limit| limit.value() < read.node_timeout().value()),
-        "atMost of a rule is a part of timeouts.node ({}), and the eviction follows it: set a longer timeouts.node",
+        "atMost of a rule is a part of timeouts.node ({}), and the eviction follows it: set a longer timeouts.node, or a shorter atMost in pods.rules",
         read.node_timeout()
     );
     let is_short = |window: &Window| window.duration.value() < read.node_timeout().value();

@@ -37,8 +37,10 @@ impl Acceptance {
         let is_returning = awaited.is_some();
         let problem = awaited.map(Message::from).or_else(|| problem(plan, node, &record))?;
         record.accepted = true;
-        record.resize = size::accepted(node, &record, as_stored(now).0).or(record.resize);
-        let (effect, patch) = if let Some(claim) = Claim::on(node).filter(|_| !is_returning) {
+        let resize = size::accepted(node, &record, as_stored(now).0);
+        let is_smaller = resize.is_some();
+        record.resize = resize.or(record.resize);
+        let (mut effect, patch) = if let Some(claim) = Claim::on(node).filter(|_| !is_returning) {
             (format!("it cannot be accepted while {} works on it", claim.plan), None)
         } else if is_returning {
             record.baseline = Baseline {
@@ -55,6 +57,9 @@ impl Acceptance {
             let (effect, patch) = end_stop(plans, node, record, now);
             (effect, Some(patch))
         };
+        if is_smaller && patch.is_some() {
+            effect += ". That also accepts the same loss on the other nodes of the plan";
+        }
         Some(Self { node: node.name.to_string(), problem, effect, patch: patch.map(Patch::into_json) })
     }
 }

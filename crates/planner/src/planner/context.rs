@@ -60,7 +60,7 @@ pub struct Found {
     pub abandoned_orders: Vec<Text>,
     /// The nodes that were left cordoned without a result, by the name of their plan.
     pub unfinished: HashMap<String, Vec<Text>>,
-    /// Those of them that have booted since, and whether their check has passed.
+    /// Those of them that have booted since and look healthy, and whether their check has passed.
     pub booted: BTreeMap<Text, bool>,
     /// How many pods are expected back with machines whose Node has vanished, by their key in the status.
     pub vanished_pods: HashMap<String, i32>,

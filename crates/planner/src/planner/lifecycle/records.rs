@@ -59,12 +59,10 @@ pub fn follow_all(ctx: &mut Context<'_>) -> Vec<Request> {
         let mut recovered = if is_free { recovery::look(ctx, node, &mut record) } else { None };
         let has_booted = is_free && late_boot::notice(ctx, node, &mut record);
         let mut next = step(ctx, node, &mut record);
-        if has_booted {
+        if has_booted && !matches!(next, Next::Hold(_) | Next::Fail(..)) {
             recovered = late_boot::passed(ctx, &record).map(Recovered::by_itself);
             ctx.found.booted.insert(node.name.clone(), recovered.is_some());
-            if matches!(next, Next::Rest | Next::RestUntil(_)) {
-                next = Next::Look;
-            }
+            next = Next::Look;
         }
         let mut is_soaking = false;
         for (plan, end) in soak::follow(ctx, &mut record) {

@@ -41,7 +41,7 @@ pub fn store_baseline(spec: &DrainPlanSpec, ctx: &Context<'_>, node: &Node, stat
         return;
     }
     let earlier = earlier.bounded();
-    if let Some(before) = earlier.capacity {
+    if let Some(before) = earlier.capacity.filter(|_| size::missing(ctx, node, &earlier).is_some()) {
         stored.capacity = Some(before.max(node.capacity));
     }
     for key in earlier.pods {

@@ -73,7 +73,7 @@ pub fn workloads_down(outages: &BTreeMap<String, Outage>) -> Problem {
 
 pub fn work_lost(workloads: Vec<String>) -> Problem {
     let summary = format!("the running work of {} will be lost", count(workloads.len(), "workload"));
-    let remedy = "to let such pods finish, give a plan a rule with the action AwaitCompletion and a long atMost in pods.rules";
+    let remedy = "to let such pods finish, give a plan a rule with the action AwaitCompletion in pods.rules, and enough time in atMost and timeouts.node";
     impact(ImpactKind::WorkLost, summary, workloads, [Remedy::edit_plan(remedy)])
 }
 

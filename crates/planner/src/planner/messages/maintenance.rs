@@ -203,6 +203,17 @@ pub fn after_unfinished(node: &str) -> Message {
         .with(remedies::uncordon(node))
 }
 
+/// A plan has given up the maintenance of nodes, for example during a pause.
+pub fn left_unfinished(nodes: &[&Text]) -> Option<String> {
+    let (stays, its) = (plural(nodes.len(), "stays", "stay"), plural(nodes.len(), "its", "their"));
+    (!nodes.is_empty()).then(|| {
+        format!(
+            "{} {stays} cordoned, because {its} requested maintenance has no result, and may still come",
+            list(nodes)
+        )
+    })
+}
+
 /// The reboot of a control-plane node may still come, or has left it broken.
 pub fn member_left_cordoned(node: &str) -> Message {
     compose!("is kept cordoned after a failed or unfinished maintenance")
@@ -257,16 +268,14 @@ pub fn no_time_for_load_balancers(closes: Timestamp, needed: jiff::SignedDuratio
     )
 }
 
-/// A machine has fewer CPUs than before its maintenance.
-pub fn cpus_missing(now: i64, before: i64) -> String {
-    format!("the machine has {now} of {before} CPUs")
-}
-
-/// A machine has fewer bytes of memory than before its maintenance.
-pub fn memory_missing(now: i64, before: i64) -> String {
+/// A machine has fewer CPUs or fewer bytes of memory than before its maintenance. Each pair has the present amount first.
+pub fn machine_is_smaller(cpus: Option<(i64, i64)>, memory: Option<(i64, i64)>) -> String {
     let gibibytes = |bytes: i64| {
         let tenths = (bytes >> 20) * 10 / 1024;
         format!("{}.{}", tenths / 10, tenths % 10)
     };
-    format!("the machine has {} of {} GiB of memory", gibibytes(now), gibibytes(before))
+    let cpus = cpus.map(|(now, before)| format!("{now} of {before} CPUs"));
+    let memory =
+        memory.map(|(now, before)| format!("{} of {} GiB of memory", gibibytes(now), gibibytes(before)));
+    format!("the machine has {}", list(&cpus.into_iter().chain(memory).collect::<Vec<_>>()))
 }

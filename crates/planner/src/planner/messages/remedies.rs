@@ -174,7 +174,7 @@ pub fn end_stop(
 #[must_use]
 pub fn accept_late_node(stopped: &str) -> Vec<Remedy> {
     vec![
-        Remedy::other("check that the machine had no new kernel that does not boot"),
+        Remedy::other("on the machine, check that it runs the newest of its installed kernels"),
         Remedy::run("then let the plan go on", Command::drainplan(["resume", stopped, "--accept"])),
     ]
 }

@@ -51,7 +51,7 @@ impl<'a> Health<'a> {
             }
         }
         pods.retain(|key, pod| is_ready(*pod) || is_wanted(cluster, node, key, pod.is_some()));
-        let mut resources = size::missing(ctx, node, baseline);
+        let mut resources = Vec::from_iter(size::missing(ctx, node, baseline));
         let is_smaller = !resources.is_empty();
         resources.extend(devices::missing(cluster, node, &baseline.devices));
         Self {

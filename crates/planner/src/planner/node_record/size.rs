@@ -15,16 +15,12 @@ pub fn record(spec: &DrainPlanSpec, node: &Node) -> Option<Capacity> {
 }
 
 /// Describes what a machine has lost, unless a person has accepted that loss.
-pub fn missing(ctx: &Context<'_>, node: &Node, baseline: &Baseline) -> Vec<String> {
+pub fn missing(ctx: &Context<'_>, node: &Node, baseline: &Baseline) -> Option<String> {
     let now = node.capacity;
-    let Some(before) = baseline.capacity.filter(|before| is_smaller(now, *before)) else { return Vec::new() };
-    if is_accepted(ctx, node, before) {
-        return Vec::new();
-    }
-    let cpus = is_far_below(now.cpus, before.cpus).then(|| messages::cpus_missing(now.cpus, before.cpus));
-    let memory =
-        is_far_below(now.memory, before.memory).then(|| messages::memory_missing(now.memory, before.memory));
-    cpus.into_iter().chain(memory).collect()
+    let before =
+        baseline.capacity.filter(|before| is_smaller(now, *before) && !is_accepted(ctx, node, *before))?;
+    let lost = |now, before| is_far_below(now, before).then_some((now, before));
+    Some(messages::machine_is_smaller(lost(now.cpus, before.cpus), lost(now.memory, before.memory)))
 }
 
 /// Returns the loss that a person accepts together with a node, if it has one.

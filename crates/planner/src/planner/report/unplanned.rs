@@ -39,12 +39,14 @@ impl Unplanned {
         let problem = if self.lacks_plan {
             let message = compose!("no repeating plan for reboots exists, so nothing reboots {}", list(&self.nodes))
                 .with(Remedy::other(
-                    "create the plan (Helm: reboot.plan.enabled=true). If you reboot only by hand, set reboot.requirePlan=false",
+                    "create the plan (Helm: reboot.plan.enabled=true). If you reboot only by hand, give the controller \
+                     --require-reboot-plan=false (Helm: reboot.requirePlan=false)",
                 ));
             Problem::error("NoRebootPlan", message.with(reboot))
         } else {
             let message: Message = compose!("no plan for reboots selects {}", list(&self.nodes));
-            Problem::warning("NotSelected", message.with(reboot))
+            let select = Remedy::other("change the labels of these nodes, or nodes.selector of a plan");
+            Problem::warning("NotSelected", message.with(select).with(reboot))
         };
         Some(problem.titled(summary).on(self.nodes.iter().take(Problem::MAX_NODES)))
     }

@@ -69,6 +69,21 @@ fn one_acceptance_covers_the_same_loss_on_the_other_nodes() {
 }
 
 #[test]
+fn work_during_the_watch_does_not_ask_for_an_accepted_loss_again() {
+    let mut world = ordered(&json!({}));
+    world.change("c", |node| node.labels = node.labels.with(names::REBOOT_REQUIRED, None));
+    boot_with(&mut world, "a", size(10, 10));
+    assert!(world.accept_all()[0].1.contains("the same loss on the other nodes"));
+    boot_with(&mut world, "b", size(10, 10));
+    world.apply(
+        "again",
+        &json!({"nodes": {"selector": null, "names": ["b"]}, "afterDrain": {"waitFor": "Reboot"}}),
+    );
+    boot_with(&mut world, "b", size(10, 10));
+    assert_eq!(world.phase("again"), PlanPhase::Completed);
+}
+
+#[test]
 fn an_acceptance_does_not_cover_the_next_update() {
     let mut world = ordered(&json!({}));
     boot_with(&mut world, "a", size(10, 10));

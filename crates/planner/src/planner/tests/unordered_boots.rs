@@ -117,6 +117,7 @@ fn paused(changes: &Value) -> World {
     world.after(2 * 3600);
     world.after(2 * 3600);
     assert!(world.cordoned("a") && !world.claimed("a"));
+    assert!(world.status("p").problems().iter().any(|it| it.reason == "LeftCordoned" && it.is_on("a")));
     world
 }
 

@@ -10,6 +10,7 @@ use crate::api::{
     DrainPlanStatus, NeedState, NodeNeed, NodeReason, Problem, Problems, StallReason, WarningReason, compose,
     condition,
 };
+use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::plan::PlanDraft;
@@ -44,6 +45,7 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
     if draft.continues() && !is_stopped && !is_held_by_them {
         all.extend(of_standstill(draft, ctx));
     }
+    all.extend(unfinished(draft, ctx, &all));
     all.extend(failures::kept_cordoned(draft, ctx, status));
     all.extend(of_warnings(draft));
     let mut problems = Problems::worst_of(all);
@@ -84,6 +86,16 @@ fn dead_nodes(
     let dead: Vec<&NodeNeed> = needs.nodes.iter().filter(is_dead).collect();
     let problem = Problem::error(NodeReason::NodeNotReady.as_str(), messages::dead_nodes(&dead)?);
     Some(problem.on(dead.iter().map(|need| &need.name)))
+}
+
+/// Names the nodes that the plan has left cordoned without a result, unless their next drain or an error tells of them.
+fn unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, told: &[Problem]) -> Option<Problem> {
+    let is_told = |name: &str| {
+        ctx.taken.holders.contains_key(name) || told.iter().any(|it| it.is_error() && it.is_on(name))
+    };
+    let left = ctx.found.unfinished.get(draft.name()).filter(|_| draft.continues())?;
+    let names: Vec<&Text> = left.iter().filter(|name| !is_told(name)).collect();
+    Some(Problem::warning("LeftCordoned", messages::left_unfinished(&names)?).on(names))
 }
 
 /// Says why a plan does nothing, if that is as its spec wants it.
