@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
 use drainplan_explain::memory::{CheckAnswer, Heartbeat, JobView, Memory, Permission};
-use drainplan_model::api::{CheckResult, DrainPlan, DrainPlanStatus, NodePhase, names};
+use drainplan_model::api::{CheckResult, DrainPlan, DrainPlanStatus, NodePhase, Problem, names};
 use drainplan_model::cluster::{Cluster, Node, Pod, PodPhase, Running, Text};
 use drainplan_planner::planner::{Cache, Claim, Decisions, JobAction, Plans, Request, Settings, decide};
 use jiff::SignedDuration;
@@ -105,6 +105,14 @@ impl Planner {
         let plan = Shared::new(plan);
         Write::Plan(index, self.plans.lock().expect("a lock").entry(digest(&plan)).or_insert(plan).clone())
     }
+}
+
+/// Whether `kubectl drainplan status` would show an error. The statuses of a state lack their problems.
+pub fn reports_error(state: &State) -> bool {
+    let readable = state.plans[..COMMAND].iter().flatten().map(|plan| Arc::clone(&plan.1)).collect();
+    let decisions = ask(state, Actor::Controller, &Plans { readable, ..Plans::default() });
+    let statuses = decisions.plans.iter().filter_map(|decision| decision.status.as_ref());
+    statuses.flat_map(DrainPlanStatus::problems).any(Problem::is_error)
 }
 
 /// The reconciler sends no claim while it writes a status that gives the node up (`Reconciler::is_outdated`).

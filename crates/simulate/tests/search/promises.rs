@@ -1,10 +1,11 @@
 //! The promises, checked against the truth about the machines.
 
-use drainplan_model::api::{Problem, names};
+use drainplan_model::api::names;
 use drainplan_model::cluster::Node;
 use drainplan_planner::planner::{Claim, CordonedNode, has_drained_label, selects};
 
 use crate::coverage::rules;
+use crate::decisions::reports_error;
 use crate::setups::{DISK, DISKS, Kind, Setup};
 use crate::state::{Power, State, Write};
 
@@ -124,9 +125,7 @@ fn may_stay_unpatched(state: &State, index: usize) -> bool {
     let mut all = state.nodes.iter().zip(&state.machines);
     let waits =
         all.any(|(its, machine)| machine.is_dead || its.annotations.contains_key(names::LEFT_CORDONED));
-    let mut statuses = state.plans.iter().flatten().filter_map(|plan| plan.status.as_ref());
-    let is_reported = statuses.any(|status| status.problems().iter().any(Problem::is_error));
-    !has_plan || is_taken || state.machines[index].was_late || (waits && is_reported)
+    !has_plan || is_taken || state.machines[index].was_late || (waits && reports_error(state))
 }
 
 /// Checks a state in which nothing more happens by itself.
