@@ -7,7 +7,7 @@ use super::invariants::Violation;
 use super::run::{Run, run, run_traced, run_without_caches};
 use super::scenario::Scenario;
 use super::shrink::shrink;
-use super::{draw, endless, quiet, twin};
+use super::{draw, endless, quiet, rare, twin};
 
 /// Maximum number of printed events.
 const MAX_EVENTS: usize = 200;
@@ -56,6 +56,7 @@ impl Fuzz {
                 3 if seed % 16 == 3 => {
                     self.faulty("with faults that never stop", seed, endless::scenario(seed))
                 }
+                3 if seed % 32 == 11 => self.faulty("with rare cases", seed, rare::scenario(seed)),
                 4 => self.faulty("with agents and commands", seed, super::shared_nodes::scenario(seed)),
                 _ => self.faulty("with faults", seed, draw::scenario(seed)),
             };

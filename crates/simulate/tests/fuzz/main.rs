@@ -35,6 +35,7 @@ mod overnight;
 #[cfg(feature = "planted")]
 mod planted;
 mod quiet;
+mod rare;
 mod results;
 mod run;
 mod scenario;
