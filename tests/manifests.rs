@@ -317,7 +317,7 @@ fn standing_samples_are_valid_and_have_their_templates() {
             assert!(samples.iter().any(|(other, object)| other == file && is_template(object)), "{file}");
         }
     }
-    assert_eq!(standing.len(), 7);
+    assert_eq!(standing.len(), 9);
 }
 
 /// Only the script of `upgrade-kubelet.yaml` runs in tests.
@@ -325,6 +325,13 @@ fn standing_samples_are_valid_and_have_their_templates() {
 fn both_samples_upgrade_a_kubelet_in_the_same_way() {
     let template = |name: &str| object::<Value>(&format!("samples/jobs/{name}.yaml"))["spec"].clone();
     assert_eq!(template("kubelet-version"), template("upgrade-kubelet"));
+}
+
+/// Only the script of `upgrade-k3s.yaml` runs in tests.
+#[test]
+fn both_samples_upgrade_k3s_in_the_same_way() {
+    let template = |name: &str| object::<Value>(&format!("samples/jobs/{name}.yaml"))["spec"].clone();
+    assert_eq!(template("upgrade-k3s-by-role"), template("upgrade-k3s"));
 }
 
 #[test]

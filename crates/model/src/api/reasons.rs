@@ -404,7 +404,7 @@ reasons! {
         NodeLost,
         /// A workload has fewer Ready pods than before, ten minutes after the plan has finished its last node.
         WorkloadNotBack,
-        /// kured runs on nodes that the plan reboots.
+        /// kured runs on nodes that the plan reboots. A repeating plan starts no node meanwhile.
         KuredRuns,
         /// All nodes of a waiting plan have a newer version than `afterDrain.kubeletVersion`.
         VersionTooOld,

@@ -9,6 +9,7 @@
 //! | `index.rs` | [`Cluster`]: finds pods by node, by budget and by owner |
 //! | `observe.rs` | applies watch events to a [`Cluster`] |
 //! | `systems.rs` | what is known about single operators, such as Longhorn |
+//! | `peers.rs` | recognizes kured and system-upgrade-controller |
 //! | `files/` | fills a [`Cluster`] from YAML and JSON files |
 
 mod avoiding_pods;
@@ -30,6 +31,7 @@ mod node_writes;
 mod object;
 mod observe;
 mod pdb;
+mod peers;
 mod placement;
 mod pod;
 mod pod_indexes;
@@ -64,6 +66,7 @@ pub use node::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, O
 pub use object::Object;
 pub use observe::{ObjectEvent, ObservedObject, is_older_version};
 pub use pdb::{Amount, BudgetKey, Pdb, PdbStatus, UnhealthyPolicy};
+pub use peers::{is_kured, runs_kured};
 pub use placement::{HostPort, NodeTerm, Placement, PodTerm, Spread, Toleration, Unmodelled};
 pub use pod::{
     ContainerTrouble, Deletion, JOB_FINALIZER, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection,

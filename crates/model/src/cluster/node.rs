@@ -91,6 +91,8 @@ pub struct Cordon {
     pub command: bool,
     /// A person or another program has set it.
     pub foreign: bool,
+    /// That program is kured.
+    pub kured: bool,
     /// When Kubernetes has added the taint of the cordon.
     pub since: Option<Timestamp>,
 }
@@ -102,6 +104,7 @@ impl Cordon {
         match manager {
             names::FIELD_MANAGER => Self { ours: true, ..self },
             names::COMMAND_FIELD_MANAGER => Self { command: true, ..self },
+            super::peers::KURED => Self { foreign: true, kured: true, ..self },
             _ => Self { foreign: true, ..self },
         }
     }

@@ -126,6 +126,7 @@ pub struct DaemonSet {
     pub desired: i32,
     /// The nodes that its template allows; `None` allows all without taints.
     pub placement: Option<Arc<Placement>>,
+    pub runs_kured: bool,
 }
 
 impl DaemonSet {

@@ -55,9 +55,16 @@ pub fn completion_limit<'p>(cluster: &Cluster, pod: &Pod, policy: &'p PodPolicy)
     rule(cluster, pod, policy)?.completion_limit().filter(|_| !asks_to_complete(pod, policy))
 }
 
-/// Whether a pod has the annotation for which cluster-autoscaler waits until it has finished, and the plan honours that.
+/// Whether a plan waits without a limit for a pod that it would evict: the pod upgrades its machine, or has the annotation for which
+/// cluster-autoscaler waits.
 fn asks_to_complete(pod: &Pod, policy: &PodPolicy) -> bool {
-    policy.honors_protection() && pod.protection.as_ref().is_some_and(|it| it.ends_on_completion())
+    is_awaited_upgrade(pod, policy)
+        || (policy.honors_protection() && pod.protection.as_ref().is_some_and(|it| it.ends_on_completion()))
+}
+
+/// An eviction would leave the machine half upgraded. A command evicts what `kubectl drain` evicts.
+fn is_awaited_upgrade(pod: &Pod, policy: &PodPolicy) -> bool {
+    !policy.is_command && pod.upgrades_its_machine()
 }
 
 /// Returns the first rule that matches a pod.
@@ -298,6 +305,13 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
                 "nothing to change: wait until the pod has finished; to evict it now, remove its label {}",
                 names::JOB
             )),
+        });
+    }
+    if is_awaited_upgrade(pod, case.policy) {
+        return Some(Explanation {
+            outlook: Outlook::MayClear,
+            message: "system-upgrade-controller works on the machine with this pod, and an eviction would interrupt that.".into(),
+            remedy: Remedy::wait("nothing to change: wait until the pod has finished; to end it now, delete its Job"),
         });
     }
     if let Some(protection) = pod.protection.as_ref().filter(|_| asks_to_complete(pod, case.policy)) {

@@ -8,7 +8,7 @@ use smol_str::SmolStr;
 
 use crate::api::names;
 use crate::cluster::interner::Interner;
-use crate::cluster::{DaemonSet, Job, Labels, Ordinals, Surge, Workload, WorkloadKind};
+use crate::cluster::{DaemonSet, Job, Labels, Ordinals, Surge, Workload, WorkloadKind, runs_kured};
 
 use super::meta::{Condition, Meta, condition, or_default, writers};
 use super::placement::{Affinity, Wanted, WireToleration};
@@ -166,6 +166,20 @@ struct DaemonPodSpec {
     affinity: Affinity,
     #[serde(deserialize_with = "or_default")]
     tolerations: Vec<WireToleration>,
+    #[serde(deserialize_with = "or_default")]
+    containers: Vec<Program>,
+}
+
+/// What a container runs.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct Program {
+    #[serde(deserialize_with = "or_default")]
+    image: String,
+    #[serde(deserialize_with = "or_default")]
+    command: Vec<String>,
+    #[serde(deserialize_with = "or_default")]
+    args: Vec<String>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -236,7 +250,7 @@ impl JobSpec {
 
 impl WireDaemonSet {
     pub(super) fn into_daemon_set(self, interner: &mut Interner) -> DaemonSet {
-        let DaemonPodSpec { node_selector, affinity, tolerations } = self.spec.template.spec;
+        let DaemonPodSpec { node_selector, affinity, tolerations, containers } = self.spec.template.spec;
         let wanted = Wanted { node_selector, affinity, tolerations: &tolerations, ..Wanted::default() };
         DaemonSet {
             namespace: interner.text(&self.metadata.namespace),
@@ -244,6 +258,9 @@ impl WireDaemonSet {
             uid: interner.text(&self.metadata.uid("DaemonSet")),
             desired: self.status.desired_number_scheduled,
             placement: wanted.read(&Labels::default(), interner),
+            runs_kured: containers
+                .iter()
+                .any(|it| runs_kured(&it.image, it.command.iter().chain(&it.args).map(String::as_str))),
         }
     }
 }

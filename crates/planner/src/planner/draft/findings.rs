@@ -21,6 +21,7 @@ pub struct Findings {
     pub health: NodeHealth,
     /// The failed and the unhealthy watched nodes that the plan waits for.
     pub stops: Vec<Stop>,
+    pub kured: Option<Kured>,
     /// Why a canary that is done has not passed.
     pub canary: Option<Message>,
     /// Why a standing plan starts no run.
@@ -29,6 +30,15 @@ pub struct Findings {
     pub stalled: Option<Stall>,
     /// Why the plan ends early. It still waits for nodes in maintenance.
     pub ending: Option<Message>,
+}
+
+/// What it means that kured runs on nodes of a plan, with a sentence about that.
+#[derive(Clone)]
+pub enum Kured {
+    /// The plan starts no node.
+    Holds(Message),
+    /// The plan only warns.
+    Runs(Message),
 }
 
 /// What is known about the checks and the templates of a plan.

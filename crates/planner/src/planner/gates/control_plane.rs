@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::members;
+use super::{members, unavailable};
 use crate::api::{Message, NodeReason, compose};
 use crate::cluster::{Cluster, Node, Pod, PodPhase};
 use crate::planner::context::Context;
@@ -84,6 +84,13 @@ fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<Me
             messages::held_by(&holder.name, holder.is_command)
         };
         return Some(compose!("is {state}"));
+    }
+    if let Some(pod) = unavailable::upgrading_pod(ctx.cluster, member) {
+        return Some(compose!(
+            "is in progress: system-upgrade-controller runs pod {}/{} there",
+            pod.namespace,
+            pod.name
+        ));
     }
     if !member.is_ready() {
         return Some("is not Ready".into());

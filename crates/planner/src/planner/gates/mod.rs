@@ -13,6 +13,7 @@ pub mod control_plane;
 pub mod daemon_budgets;
 pub mod domain;
 pub mod earlier_jobs;
+pub mod kured;
 pub mod load_balancers;
 pub mod maintainable;
 pub mod members;

@@ -2,9 +2,9 @@
 
 use jiff::Timestamp;
 
-use super::slots;
-use crate::api::{NodeReason, compose};
-use crate::cluster::{FOREIGN_DRAIN, Node, REMOVAL_TAINTS};
+use super::{kured, slots};
+use crate::api::{Message, NodeReason, after, compose};
+use crate::cluster::{Cluster, FOREIGN_DRAIN, Node, Pod, REMOVAL_TAINTS};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;
@@ -20,8 +20,17 @@ pub fn held_by_others(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, mom
     if moment == Moment::Rehearsal {
         // Other plans have deadlines, a node that is being removed needs nothing, and a cordon is the will of a person.
         let has_lasted = ctx.has_lasted(node.condition_since(FOREIGN_MAINTENANCE).unwrap_or(Timestamp::MIN));
-        let message = foreign_maintenance(draft, node).filter(|_| has_lasted)?;
+        let idle = draft.plan.spec.idle_timeout().value();
+        let upgrade = upgrading_pod(ctx.cluster, node)
+            .filter(|pod| pod.created.is_none_or(|at| after(at, idle) <= ctx.now));
+        let maintenance = foreign_maintenance(draft, node).filter(|_| has_lasted);
+        let message = maintenance.or_else(|| upgrade.map(being_upgraded))?;
         return Some(Hold::new(NodeReason::ClaimedByOther, Scope::Unavailable, Ends::Uncertain, message));
+    }
+    if moment == Moment::Choice
+        && let Some(hold) = kured::hold(draft)
+    {
+        return Some(hold);
     }
     if moment != Moment::Maintenance && ctx.found.booted.contains_key(&node.name) {
         return Some(Hold::new(
@@ -41,31 +50,46 @@ pub fn held_by_others(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, mom
 fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
     let message = match ctx.taken.holders.get(&node.name) {
         _ if moment == Moment::Maintenance => {
-            removal(node).filter(|_| draft.plan.spec.expects_return())?.into()
+            let removal = removal(node).filter(|_| draft.plan.spec.expects_return());
+            removal.or_else(|| upgrading_pod(ctx.cluster, node).map(being_upgraded))?
         }
-        Some(_) if slots::may_take_over(draft, ctx, node) => work_of_others(draft, node)?.into(),
+        Some(_) if slots::may_take_over(draft, ctx, node) => work_of_others(draft, ctx, node)?,
         // The plan of such an order may be deleted, and this plan may have its name.
         Some(by) if by.uid != draft.uid() && ctx.found.abandoned_orders.contains(&node.name) => {
             slots::earlier_order(ctx, &node.name)
         }
         Some(by) if by.uid != draft.uid() => messages::held_by(&by.name, by.is_command).into(),
-        _ if ctx.mode.protects_cluster => work_of_others(draft, node)?.into(),
+        _ if ctx.mode.protects_cluster => work_of_others(draft, ctx, node)?,
         _ => return None,
     };
     let ends = Ends::by_itself_if(ctx.will_be_released(&node.name));
     Some(Hold::new(NodeReason::ClaimedByOther, Scope::Unavailable, ends, message))
 }
 
-fn removal(node: &Node) -> Option<String> {
+fn removal(node: &Node) -> Option<Message> {
     let mut taints = node.taints.iter().map(|taint| &*taint.key);
-    taints.find(|key| REMOVAL_TAINTS.contains(key) || *key == FOREIGN_DRAIN).map(messages::taken_away)
+    taints
+        .find(|key| REMOVAL_TAINTS.contains(key) || *key == FOREIGN_DRAIN)
+        .map(|key| messages::taken_away(key).into())
 }
 
-fn work_of_others(draft: &PlanDraft<'_>, node: &Node) -> Option<String> {
-    removal(node).or_else(|| foreign_maintenance(draft, node))
+fn work_of_others(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Message> {
+    let upgrade = || upgrading_pod(ctx.cluster, node).map(being_upgraded);
+    removal(node).or_else(|| foreign_maintenance(draft, node)).or_else(upgrade)
 }
 
-fn foreign_maintenance(draft: &PlanDraft<'_>, node: &Node) -> Option<String> {
+/// Returns the pod with which system-upgrade-controller works on a node.
+pub fn upgrading_pod<'c>(cluster: &'c Cluster, node: &Node) -> Option<&'c Pod> {
+    let pods = cluster.pods_on(&node.name).filter(|pod| pod.upgrades_its_machine());
+    pods.min_by_key(|pod| (pod.created, &pod.name)).map(AsRef::as_ref)
+}
+
+fn being_upgraded(pod: &Pod) -> Message {
+    compose!("system-upgrade-controller works on this node with pod {}/{}", pod.namespace, pod.name)
+        .with(remedies::look_at_pod(pod))
+}
+
+fn foreign_maintenance(draft: &PlanDraft<'_>, node: &Node) -> Option<Message> {
     let is_signal = draft
         .plan
         .spec
@@ -74,7 +98,7 @@ fn foreign_maintenance(draft: &PlanDraft<'_>, node: &Node) -> Option<String> {
         .iter()
         .any(|signal| signal.condition.as_deref() == Some(FOREIGN_MAINTENANCE));
     (node.maintenance.get(FOREIGN_MAINTENANCE) == Some(&false) && !is_signal)
-        .then(|| format!("another tool maintains this node: it has the condition {FOREIGN_MAINTENANCE}"))
+        .then(|| compose!("another tool maintains this node: it has the condition {FOREIGN_MAINTENANCE}"))
 }
 
 /// Holds a node that somebody else keeps cordoned, if the plan leaves such nodes alone. It is skipped when no other node is left.

@@ -96,6 +96,27 @@ pub fn kured_runs(namespace: &str, name: &str) -> Message {
         .with(remedies::leave_kured(namespace))
 }
 
+/// kured keeps a repeating plan from starting.
+pub fn kured_holds(namespace: &str, name: &str) -> Message {
+    compose!(
+        "kured still runs (DaemonSet {namespace}/{name}), so the plan starts no node until kured is removed"
+    )
+    .with(remedies::leave_kured(namespace))
+}
+
+/// kured is gone, and its cordons are not.
+pub fn cordoned_by_kured(nodes: &[&Text]) -> Option<Message> {
+    let remedy = remedies::uncordon(nodes.first()?);
+    let them = plural(nodes.len(), "it", "them");
+    Some(
+        compose!(
+            "kured has cordoned {} and no longer runs there, so nothing will uncordon {them}",
+            list(nodes)
+        )
+        .with(remedy),
+    )
+}
+
 /// A plan waits for reboots that the component would not do.
 pub fn reboot_unknown(nodes: usize, all: usize) -> String {
     format!(

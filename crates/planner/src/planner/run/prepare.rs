@@ -6,7 +6,7 @@ use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::gates::{check_queries, stops};
+use crate::planner::gates::{check_queries, kured, stops};
 use crate::planner::lifecycle::losses;
 use crate::planner::messages;
 use crate::planner::moves::owners;
@@ -26,6 +26,7 @@ pub fn look_around(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     }
     targets::find_needs(draft, ctx);
     find_stops(draft, ctx);
+    draft.findings.kured = kured::find(draft, ctx);
 }
 
 /// Stalls the plan if its spec makes no sense, and reads its windows.

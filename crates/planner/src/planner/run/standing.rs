@@ -1,9 +1,9 @@
 //! `repeat: WhenNeeded`: when the next run starts.
 
-use crate::api::{NodePhase, NodeReason, PlanPhase, after, condition};
+use crate::api::{NodePhase, NodeReason, PlanPhase, WarningReason, after, condition};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::gates::soak;
+use crate::planner::gates::{kured, soak};
 use crate::planner::messages;
 use crate::planner::needs::survey::Standby;
 use crate::planner::needs::verdict::RETRY;
@@ -19,6 +19,9 @@ pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
     let wait = |reason, message, until| Some(Standby { reason, message, until });
     if needs.status.needed == 0 {
         return wait(condition::NOTHING_NEEDED, messages::observed(&needs.status), None);
+    }
+    if let Some(why) = kured::why_held(draft) {
+        return wait(WarningReason::KuredRuns.as_str(), why.clone(), None);
     }
     if needs.wanted.is_empty() {
         let first = needs.status.nodes.iter().find(|node| node.state.is_needed());

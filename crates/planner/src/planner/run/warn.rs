@@ -4,11 +4,12 @@ use super::rehearsal;
 use crate::api::{NodePhase, PlanPhase, PlanWarning, WarningReason};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
+use crate::planner::gates::kured;
 use crate::planner::messages;
 use crate::planner::moves::owners;
 use crate::planner::stored::plan_state::{KnownPlan, PlanState};
 use crate::planner::warnings::spec::of_plan;
-use crate::planner::warnings::{kured, selected_nodes, unhealthy, versions, workloads_not_back};
+use crate::planner::warnings::{selected_nodes, unhealthy, versions, workloads_not_back};
 
 /// Keeps the warnings up to date that end together with their cause.
 pub fn about_the_present(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
@@ -19,7 +20,8 @@ pub fn about_the_present(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     draft.state.set_warning(WarningReason::NodeLost, selected_nodes::last_loss(draft, ctx));
     draft.state.set_warning(WarningReason::NeedRemains, selected_nodes::need_remains(draft));
     draft.state.warn_of(selected_nodes::no_signal_limit(draft));
-    draft.set_problem(WarningReason::KuredRuns, kured::problem(draft, ctx));
+    draft.set_problem(WarningReason::KuredRuns, kured::problem(draft).filter(|_| draft.continues()));
+    draft.notes.problems.extend(kured::left_cordons(draft, ctx));
     draft.set_problem(WarningReason::VersionTooOld, versions::too_old(draft, ctx));
     if !draft.is_preflight() {
         draft.notes.foreseen = rehearsal::foresee(draft, ctx);

@@ -32,6 +32,7 @@ pub fn agents(desired: i32) -> DaemonSet {
         uid: "agent".into(),
         desired,
         placement: None,
+        runs_kured: false,
     }
 }
 

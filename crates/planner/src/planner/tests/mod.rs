@@ -45,6 +45,7 @@ mod operators;
 mod orders;
 mod ownership;
 mod pace;
+mod peers;
 mod pending_taint;
 mod permissions;
 mod predictions;

@@ -1,4 +1,4 @@
-//! Clusters of up to three nodes, and the kured that they come from.
+//! Clusters of up to three nodes.
 
 use super::control_plane::{maintain_member, members};
 use super::machines::*;
@@ -55,24 +55,4 @@ fn microk8s_keeps_its_quorum() {
     world.run(None);
     assert!(world.in_progress().is_empty());
     world.assert_says("control-plane node c is not Ready");
-}
-
-#[test]
-fn a_paused_plan_warns_while_kured_runs_on_its_nodes() {
-    for (node, expected) in [("a", &["KuredRuns"][..]), ("elsewhere", &[])] {
-        let mut world = super::rehearsal::weekly(&json!({"suspend": true})).node("elsewhere");
-        world.add_label("elsewhere", "pool", "others");
-        world.cluster.apply_daemon_set(crate::cluster::DaemonSet {
-            name: "ops-kured".into(),
-            uid: "kured".into(),
-            ..agents(1)
-        });
-        let owner = OwnerRef { kind: "DaemonSet".into(), uid: "kured".into(), ..owner("ops-kured") };
-        world.cluster.apply_pod(Pod { owner: Some(Arc::new(owner)), ..pod("kured-0", "kured", Some(node)) });
-        world.run(None);
-        assert_eq!(world.warned(), expected);
-        world.cluster.delete_daemon_set("kured");
-        world.run(None);
-        assert!(!world.warned().contains(&"KuredRuns"));
-    }
 }

@@ -1,6 +1,5 @@
 //! Which risks should a user know of? None of them holds a node.
 
-pub mod kured;
 pub mod node_start;
 pub mod selected_nodes;
 pub mod set_up;

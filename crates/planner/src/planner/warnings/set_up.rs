@@ -107,6 +107,15 @@ pub fn has_agent(cluster: &Cluster, node: &Node, now: Timestamp) -> bool {
     })
 }
 
+/// Whether a node has a pod of the component, also one that does not work now.
+pub fn has_component(cluster: &Cluster, node: &Node) -> bool {
+    let sign = node.annotations.get(names::REBOOT_AGENT);
+    sign.is_some_and(|pod| pod.is_empty())
+        || cluster.pods_on(&node.name).any(|pod| {
+            sign == Some(&pod.name) || pod.daemon_set().is_some_and(|owner| *owner.name == *COMPONENT)
+        })
+}
+
 /// Whether a tool of the user has shown that it follows the orders of the plan.
 fn has_rebooted_a_node(plan: &DrainPlan) -> bool {
     let Some(status) = &plan.status else { return false };

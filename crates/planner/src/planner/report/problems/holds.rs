@@ -10,7 +10,7 @@ use crate::cluster::Text;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::hold::{Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::gates::checks;
+use crate::planner::gates::{checks, kured};
 use crate::planner::messages;
 
 /// Returns the checks that do not pass while only they hold the plan.
@@ -93,7 +93,7 @@ fn unavailable(draft: &PlanDraft<'_>, explained: &BTreeSet<&str>) -> Vec<Problem
 
 /// Says what the next node waits for, or what the plan waits for after its last node.
 fn next(draft: &PlanDraft<'_>) -> Option<Problem> {
-    if draft.plan.spec.suspend || draft.is_preflight() {
+    if draft.plan.spec.suspend || draft.is_preflight() || kured::why_held(draft).is_some() {
         return None;
     }
     let Some((node, hold)) = draft.next_hold() else {

@@ -43,7 +43,8 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
         && draft.findings.standby.as_ref().is_some_and(|it| it.reason == condition::NODES_HELD);
     all.extend(dead);
     if draft.continues() && !is_stopped && !is_held_by_them {
-        all.extend(of_standstill(draft, ctx));
+        let standstill = of_standstill(draft, ctx);
+        all.extend(standstill.filter(|it| it.reason != WarningReason::KuredRuns.as_str()));
     }
     all.extend(unfinished(draft, ctx, &all));
     all.extend(failures::kept_cordoned(draft, ctx, status));
