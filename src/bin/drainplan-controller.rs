@@ -315,6 +315,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
 }
 
 async fn test_chat(mut chat: Chat) -> anyhow::Result<()> {
+    let mut nodes = NodeMessages::default();
     if chat.notify_url_file.is_none() {
         // In its container the controller is the first process.
         let command = std::fs::read_to_string("/proc/1/cmdline").unwrap_or_default();
@@ -325,10 +326,11 @@ async fn test_chat(mut chat: Chat) -> anyhow::Result<()> {
                 notify_format: chat.notify_format.or(controller.chat.notify_format),
                 notify_ca_file: chat.notify_ca_file.or(controller.chat.notify_ca_file),
             };
+            nodes = controller.node_messages;
         }
     }
     // The log of a library could show the address.
-    NotifyOptions::from(chat).send_test().with_subscriber(NoSubscriber::default()).await?;
+    NotifyOptions { nodes, ..chat.into() }.send_test().with_subscriber(NoSubscriber::default()).await?;
     println!("The webhook has accepted the message. Check that your chat shows it.");
     Ok(())
 }

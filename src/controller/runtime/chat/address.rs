@@ -4,6 +4,7 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use percent_encoding::percent_decode_str;
 
 /// It has no `Debug`, because each part may be a secret.
+#[derive(Clone)]
 pub struct Address<'a> {
     pub scheme: String,
     pub user: String,
@@ -37,11 +38,43 @@ impl<'a> Address<'a> {
         self.option(&[name]).map(|value| ["yes", "y", "true", "1"].contains(&&*value.to_ascii_lowercase()))
     }
 
+    pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.options.iter().map(|(key, value)| (key.as_str(), value.as_str()))
+    }
+
+    /// Returns the decoded parts of the path that are not empty.
+    pub fn segments(&self) -> impl Iterator<Item = String> {
+        let parts = self.path.split('/').filter(|part| !part.is_empty());
+        parts.map(|part| percent_decode_str(part).decode_utf8_lossy().into_owned())
+    }
+
+    /// Returns the user, if there is one.
+    pub fn name(&self) -> Option<&str> {
+        Some(self.user.as_str()).filter(|user| !user.is_empty())
+    }
+
+    pub fn is_generic(&self) -> bool {
+        ["generic", "generic+http", "generic+https"].contains(&&*self.scheme)
+    }
+
+    pub fn web_scheme(&self) -> &'static str {
+        if self.scheme.ends_with("+http") || self.switch("disabletls") == Some(true) {
+            "http"
+        } else {
+            "https"
+        }
+    }
+
     /// Returns the value of the header `Authorization`.
     pub fn basic_login(&self) -> Option<String> {
         let login = format!("{}:{}", self.user, self.password);
         (login != ":").then(|| format!("Basic {}", BASE64_STANDARD.encode(login)))
     }
+}
+
+/// Returns the URL in the text of a file. kured accepts quotes around it.
+pub fn unquoted(text: &str) -> &str {
+    text.trim_start_matches('\u{feff}').trim().trim_matches(['"', '\''])
 }
 
 pub fn with_query<'a>(url: String, pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {

@@ -18,6 +18,8 @@ pub enum ChatFormat {
     Teams,
     /// Google Chat
     GoogleChat,
+    /// For a generic URL, the requests that kured sends. Other URLs keep their format
+    Shoutrrr,
 }
 
 impl ChatFormat {
@@ -34,7 +36,7 @@ impl ChatFormat {
 
     pub(crate) fn payload(self, message: &ChatMessage) -> Value {
         match self {
-            Self::Slack => slack(message),
+            Self::Slack | Self::Shoutrrr => slack(message),
             Self::Teams => teams(message),
             // Google Chat refuses unknown keys.
             Self::GoogleChat => json!({"text": markdown(message, "*")}),

@@ -38,19 +38,27 @@ impl Line {
 pub struct ChatMessage {
     pub title: String,
     pub lines: Vec<Line>,
+    /// The text as it is, if it comes from a template of the user.
+    pub template: Option<String>,
 }
 
 impl ChatMessage {
     /// Creates a message of one line.
     pub fn titled(title: &str) -> Self {
-        Self { title: shorten(visible_line(title).into_owned(), MAX_TEXT), lines: Vec::new() }
+        Self { title: shorten(visible_line(title).into_owned(), MAX_TEXT), lines: Vec::new(), template: None }
+    }
+
+    /// Creates a message from a template of the user, which has the name of its node already.
+    pub fn of_template(text: &str) -> Self {
+        let line = text.lines().collect::<Vec<_>>().join(" ");
+        Self { template: Some(text.to_owned()), ..Self::titled(&line) }
     }
 
     /// Puts a name before the title.
     pub fn prefixed(&self, name: Option<&str>) -> Self {
         match name {
             Some(name) => {
-                Self { lines: self.lines.clone(), ..Self::titled(&format!("{name}: {}", self.title)) }
+                Self { title: Self::titled(&format!("{name}: {}", self.title)).title, ..self.clone() }
             }
             None => self.clone(),
         }

@@ -4,7 +4,7 @@ use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
 
 use axum::Router;
-use axum::response::{IntoResponse as _, Response};
+use axum::response::{IntoResponse as _, Redirect, Response};
 use http::{HeaderMap, Method, StatusCode, Uri};
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ use super::post::Failure;
 use super::services::posts;
 
 /// A URL of each form, the code for a wrong token, and the seconds that the service asks for when it is busy.
-const FORMS: [(&str, u16, u64); 12] = [
+const FORMS: [(&str, u16, u64); 20] = [
     ("discord://KEY@123?username=bot", 401, 7),
     ("\u{feff}'discord://KEY@123'\r\n", 401, 7),
     ("slack://hook:T1-B2-KEY@webhook?icon=robot", 404, 7),
@@ -30,6 +30,14 @@ const FORMS: [(&str, u16, u64); 12] = [
         0,
     ),
     ("generic+http://hook.test/KEY?a=b", 404, 0),
+    ("generic+http://moved.test/KEY", 404, 0),
+    ("teams://g@t/id/KEY?host=lab.webhook.office.com&color=red", 404, 0),
+    ("teams://g@t:id@KEY", 404, 0),
+    ("teams+https://lab.webhook.office.com/webhookb2/g@t/IncomingWebhook/id/KEY", 404, 0),
+    ("mattermost://bot@chat.test:8065/KEY/town-square?icon=robot", 404, 0),
+    ("rocketchat://bot@chat.test/id/KEY/ops", 404, 0),
+    ("rocketchat://bot@chat.test/id/KEY/#ops", 404, 0),
+    ("googlechat://chat.googleapis.com/v1/spaces/a/messages?key=k&token=KEY%3D", 404, 0),
 ];
 
 /// Returns the text that the service shows, or its status code.
@@ -77,6 +85,21 @@ fn serve(request: &str, headers: &HeaderMap, body: &str) -> Result<String, u16> 
             require(has("api-key", "KEY") && json["from"] == "lab", 401).and(text("text", usize::MAX))
         }
         "POST /http/hook.test/KEY?a=b" => Ok(body.to_owned()),
+        "POST /https/lab.webhook.office.com/webhookb2/g@t/IncomingWebhook/id/KEY"
+        | "POST /https/outlook.office.com/webhook/g@t/IncomingWebhook/id/KEY" => {
+            let blocks = json["attachments"][0]["content"]["body"].as_array().ok_or(400_u16)?;
+            let runs = blocks.iter().filter_map(|block| block["inlines"].as_array()).flatten();
+            require(body.len() <= 28_000, 413).map(|()| runs.filter_map(|run| run["text"].as_str()).collect())
+        }
+        "POST /https/chat.test:8065/hooks/KEY" => require(
+            json["username"] == "bot" && json["channel"] == "town-square" && json["icon_emoji"] == "robot",
+            400,
+        )
+        .and(text("text", 16_383)),
+        "POST /https/chat.test/hooks/id/KEY" => {
+            require(json["username"] == "bot" && json["channel"] == "#ops", 400).and(text("text", 5000))
+        }
+        "POST /https/chat.googleapis.com/v1/spaces/a/messages?key=k&token=KEY%3D" => text("text", 4096),
         _ if request.contains("discord") || request.contains("telegram") => Err(401),
         _ => Err(404),
     }
@@ -101,6 +124,9 @@ async fn send(url: &str, message: &ChatMessage) -> Result<Receiver<String>, Fail
     let (show, shown) = channel();
     let answer = async move |method: Method, uri: Uri, headers: HeaderMap, body: String| {
         let request = format!("{method} {uri}");
+        if request == "POST /http/moved.test/KEY" {
+            return Redirect::permanent("/http/hook.test/KEY?a=b").into_response();
+        }
         match serve(&request, &headers, &body) {
             Ok(text) if text.contains("busy") => busy(&request),
             Ok(text) => json!({"ok": show.send(text).is_ok()}).to_string().into_response(),
@@ -126,7 +152,7 @@ async fn each_service_shows_a_line_as_it_is_written() {
     for (url, ..) in FORMS {
         let shown = send(url, &ChatMessage::titled(line)).await.expect(url);
         let shown: Vec<String> =
-            shown.try_iter().map(|text| text.replace("&amp;", "&").replace("**", "")).collect();
+            shown.try_iter().map(|text| text.replace("&amp;", "&").replace('*', "")).collect();
         assert_eq!(shown, vec![line; if url.starts_with("telegram") { 2 } else { 1 }], "{url}");
     }
 }

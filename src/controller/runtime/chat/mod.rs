@@ -5,6 +5,7 @@
 
 mod address;
 pub(crate) mod format;
+mod generic;
 pub(crate) mod message;
 #[cfg(test)]
 mod mocks;
@@ -28,6 +29,7 @@ use tracing::subscriber::{NoSubscriber, with_default};
 use crate::api::{DrainPlan, DrainPlanStatus};
 use crate::controller::process::metrics::Metrics;
 use crate::planner::{PlanEvent, notices};
+use address::{Address, unquoted};
 use format::ChatFormat;
 use message::{ChatMessage, Line};
 pub use nodes::NodeMessages;
@@ -54,14 +56,15 @@ pub struct NotifyOptions {
 impl NotifyOptions {
     /// Sends a test message once, and returns when the receiver has accepted it.
     pub async fn send_test(&self) -> anyhow::Result<()> {
-        let message = ChatMessage {
-            title: "This is a test of drainplan".to_owned(),
+        let url = self.url()?;
+        let message = self.only_json(&url).unwrap_or_else(|| ChatMessage {
             lines: vec![Line::Prose(
                 "",
                 "Messages about plans and stuck drains will appear here.".to_owned(),
             )],
-        };
-        for post in self.posts(&self.url()?, &message)? {
+            ..ChatMessage::titled("This is a test of drainplan")
+        });
+        for post in self.posts(&url, &message)? {
             let sent = post.send(self.ca_file.as_deref()).await;
             sent.map_err(|failure| anyhow::anyhow!("the message was not delivered: {}", failure.why))?;
         }
@@ -94,6 +97,27 @@ impl NotifyOptions {
 
     fn posts(&self, url: &str, message: &ChatMessage) -> anyhow::Result<Vec<Post>> {
         services::posts(url, self.format, &message.prefixed(self.cluster_name.as_deref()))
+    }
+
+    /// Returns an example if the receiver gets JSON that the user has written. It would not understand any other message.
+    fn only_json(&self, url: &str) -> Option<ChatMessage> {
+        let is_body =
+            Address::parse(unquoted(url)).is_some_and(|address| generic::posts_text_as_body(&address));
+        self.nodes.example_in_json().filter(|_| is_body && self.format == Some(ChatFormat::Shoutrrr))
+    }
+
+    fn is_for(&self, url: &str, message: &ChatMessage) -> bool {
+        message.template.is_some() || !self.sends_only_templates(url)
+    }
+
+    /// Whether an address gets only the messages about single nodes.
+    pub(crate) fn sends_only_templates(&self, url: &str) -> bool {
+        self.only_json(url).is_some()
+    }
+
+    /// Whether [`ChatFormat::Shoutrrr`] changes what an address gets.
+    pub(crate) fn is_generic(url: &str) -> bool {
+        Address::parse(unquoted(url)).is_some_and(|address| address.is_generic())
     }
 
     /// Fails if no message could be sent to an address. It sends nothing, but needs a runtime.
@@ -191,7 +215,9 @@ impl Outbox {
             let next = self.queue().pop();
             match quietly(runtime, async { self.options.usable_url(&mut checked) }) {
                 Ok(url) => {
-                    if let Some((kind, message)) = &next {
+                    if let Some((kind, message)) =
+                        next.as_ref().filter(|(_, it)| self.options.is_for(&url, it))
+                    {
                         lost = None;
                         if let Err(why) = quietly(runtime, self.deliver(&url, *kind, message)) {
                             tracing::warn!("a notification was not delivered: {why}");

@@ -33,11 +33,20 @@ impl NodeMessages {
             let Some(template) = template.as_ref().filter(|text| !text.trim().is_empty()) else { continue };
             for node in &status.nodes {
                 if happens(in_progress.iter().copied().find(|old| old.name == node.name), node) {
-                    messages.push(ChatMessage::titled(&filled(template, &node.name)));
+                    messages.push(ChatMessage::of_template(&filled(template, &node.name)));
                 }
             }
         }
         messages
+    }
+
+    /// Returns the message of a template that is a JSON object, about a node that does not exist. The return of a node comes first,
+    /// because a program that receives it has the least to do.
+    pub(super) fn example_in_json(&self) -> Option<ChatMessage> {
+        let templates = [&self.uncordon, &self.drain, &self.reboot].into_iter().flatten();
+        let mut texts = templates.map(|template| filled(template, "drainplan-test"));
+        let text = texts.find(|text| serde_json::from_str::<serde_json::Map<_, _>>(text).is_ok())?;
+        Some(ChatMessage::of_template(&text))
     }
 }
 
@@ -67,5 +76,5 @@ fn filled(template: &str, node: &str) -> String {
     let fill = |part: &str| {
         ["%s", "%v", "%[1]s"].iter().fold(part.to_owned(), |text, verb| text.replace(verb, node))
     };
-    template.split("%%").map(fill).collect::<Vec<_>>().join("%").lines().collect::<Vec<_>>().join(" ")
+    template.split("%%").map(fill).collect::<Vec<_>>().join("%")
 }

@@ -5,8 +5,8 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use http::header::RETRY_AFTER;
-use http::{Request, Response, StatusCode};
+use http::header::{LOCATION, RETRY_AFTER};
+use http::{Request, Response, StatusCode, Uri};
 use hyper_util::client::legacy::Error as HttpError;
 use kube::Client;
 use kube::client::Body;
@@ -18,7 +18,9 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// The longest pause that a service can ask for.
 const MAX_PAUSE: Duration = Duration::from_mins(1);
 const MAX_ANSWER: usize = 64 * 1024;
+const MAX_REDIRECTS: usize = 5;
 
+#[derive(Clone)]
 pub struct Post {
     pub url: String,
     pub method: String,
@@ -78,13 +80,42 @@ impl Post {
 
     /// Sends the request once.
     pub async fn send(&self, ca_file: Option<&Path>) -> Result<(), Failure> {
-        let (client, request) =
-            self.prepare(ca_file).map_err(|error| Failure::lasting(format!("{error:#}")))?;
-        let exchange =
-            async { self.judge(client.send(request).await.map_err(|error| without_answer(&error))?).await };
         let late =
             |_| Failure::lasting(format!("the receiver did not answer within {} s", TIMEOUT.as_secs()));
-        tokio::time::timeout(TIMEOUT, exchange).await.map_err(late)?
+        tokio::time::timeout(TIMEOUT, self.exchange(ca_file)).await.map_err(late)?
+    }
+
+    async fn exchange(&self, ca_file: Option<&Path>) -> Result<(), Failure> {
+        let mut post = self.clone();
+        for _ in 0..=MAX_REDIRECTS {
+            let (client, request) =
+                post.prepare(ca_file).map_err(|error| Failure::lasting(format!("{error:#}")))?;
+            let response = client.send(request).await.map_err(|error| without_answer(&error))?;
+            match post.redirected(&response) {
+                Some(next) => post = next,
+                None => return post.judge(response).await,
+            }
+        }
+        Err(Failure::lasting(format!("the receiver redirects more than {MAX_REDIRECTS} times")))
+    }
+
+    /// Returns the request that a redirect asks for, if it keeps the body and stays encrypted. Another host gets no header with a secret.
+    fn redirected(&self, response: &Response<Body>) -> Option<Self> {
+        let keeps_body =
+            [StatusCode::TEMPORARY_REDIRECT, StatusCode::PERMANENT_REDIRECT].contains(&response.status());
+        let location = response.headers().get(LOCATION).filter(|_| keeps_body)?.to_str().ok()?;
+        let old: Uri = self.url.parse().ok()?;
+        let mut next = self.clone();
+        next.url = if location.starts_with('/') {
+            format!("{}://{}{location}", old.scheme()?, old.authority()?)
+        } else {
+            location.to_owned()
+        };
+        let new: Uri = next.url.parse().ok()?;
+        if new.host() != old.host() {
+            next.headers.retain(|name, _| ["content-type", "accept", "user-agent"].contains(&name.as_str()));
+        }
+        (new.scheme() == old.scheme() || new.scheme_str() == Some("https")).then_some(next)
     }
 
     async fn judge(&self, response: Response<Body>) -> Result<(), Failure> {
@@ -118,4 +149,27 @@ fn without_answer(error: &kube::Error) -> Failure {
         return Failure { why: why.to_owned(), retry: Some(Duration::ZERO) };
     }
     Failure::lasting("the connection broke")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_redirect_keeps_the_secret_on_its_host_and_encrypted() {
+        let post = Post::new("https://a/hook".to_owned(), "text/plain", String::new())
+            .with("api-key", Some("1".to_owned()));
+        for (code, location, expected) in [
+            (308, "/new", Some(("https://a/new", true))),
+            (307, "https://b/hook", Some(("https://b/hook", false))),
+            (308, "http://a/hook", None),
+            (302, "/new", None),
+        ] {
+            let response =
+                Response::builder().status(code).header(LOCATION, location).body(Body::empty()).unwrap();
+            let next = post.redirected(&response);
+            let next = next.as_ref().map(|it| (it.url.as_str(), it.headers.contains_key("api-key")));
+            assert_eq!(next, expected, "{code} {location}");
+        }
+    }
 }

@@ -3,25 +3,27 @@
 //! No error has any part of the URL.
 
 use anyhow::{Context as _, Result, bail, ensure};
-use serde_json::{Map, json};
+use serde_json::json;
 
-use super::address::{Address, with_query};
+use super::address::{Address, unquoted, with_query};
 use super::format::{ChatFormat, html, markdown, plain};
+use super::generic;
 use super::message::ChatMessage;
 use super::post::Post;
 use crate::api::words::shorten;
 
-const SCHEMES: &str = "the URL must begin with https, http, discord, slack, telegram, ntfy, gotify, pushover or generic, and ://";
+const SCHEMES: &str = "the URL must begin with https, http, discord, slack, teams, mattermost, rocketchat, googlechat, telegram, ntfy, \
+                       gotify, pushover or generic, and ://";
 
 /// Returns the requests that deliver a message.
 pub fn posts(url: &str, format: Option<ChatFormat>, message: &ChatMessage) -> Result<Vec<Post>> {
-    // kured accepts quotes around the URL.
-    let url = url.trim_start_matches('\u{feff}').trim().trim_matches(['"', '\'']);
+    let url = unquoted(url);
     let address = &Address::parse(url).context(SCHEMES)?;
     let titled = &message.prefixed(address.option(&["title"]));
     Ok(match &*address.scheme {
         "http" | "https" => {
             let host = address.host.split(':').next().unwrap_or_default();
+            let format = format.filter(|format| *format != ChatFormat::Shoutrrr);
             vec![Post::json(
                 url.to_owned(),
                 format.unwrap_or_else(|| ChatFormat::of_host(host)).payload(message),
@@ -29,12 +31,38 @@ pub fn posts(url: &str, format: Option<ChatFormat>, message: &ChatMessage) -> Re
         }
         "discord" => vec![discord(address, titled)?],
         "slack" => vec![slack(address, titled)?],
+        "teams" | "teams+https" => vec![teams(address, titled)?],
+        "mattermost" => vec![mattermost(address, message)?],
+        "rocketchat" => vec![rocket_chat(address, message)?],
+        "googlechat" | "hangouts" => vec![google_chat(address, message)?],
         "telegram" => telegram(address, titled)?,
         "ntfy" => vec![ntfy(address, message)?],
         "gotify" => vec![gotify(address, message)?],
         "pushover" => vec![pushover(address, message)?],
-        "generic" | "generic+http" | "generic+https" => vec![generic(address, message)?],
-        _ => bail!(SCHEMES),
+        _ if address.is_generic() => vec![generic::post(address, format, message)?],
+        other => bail!(instead_of(other).unwrap_or(SCHEMES)),
+    })
+}
+
+/// Says what works in place of a service that only shoutrrr has.
+fn instead_of(scheme: &str) -> Option<&'static str> {
+    Some(match scheme {
+        "smtp" => {
+            "drainplan sends no mail; let Alertmanager mail the alerts of monitoring.alerts, or use ntfy://HOST/TOPIC?email=ADDRESS"
+        }
+        "opsgenie" => {
+            "drainplan has no URL for Opsgenie; let Alertmanager send it the alerts of monitoring.alerts"
+        }
+        "matrix" => {
+            "drainplan does not log in to Matrix; use the https URL of a webhook of the bridge hookshot"
+        }
+        "zulip" => {
+            "drainplan does not log in to Zulip; use the https URL of its Slack-compatible incoming webhook"
+        }
+        "bark" | "ifttt" | "join" | "pushbullet" => {
+            "drainplan has no URL for this service; reach its web API or a relay with generic://HOST/PATH?template=json"
+        }
+        _ => return None,
     })
 }
 
@@ -95,6 +123,62 @@ fn slack(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
     }
 }
 
+/// `teams+https://` stands before the URL of a webhook. `teams://` has the parts of such a URL, in one of two orders.
+fn teams(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    const FORM: &str = "the URL must look like teams://GROUP@TENANT/ID/OWNER?host=HOST";
+    const OLD_HOST: &str = "outlook.office.com";
+    let Address { user, password, host, path, .. } = address;
+    let url = if address.scheme == "teams" {
+        let hook = if password.is_empty() {
+            format!("{user}@{host}/IncomingWebhook{path}")
+        } else {
+            format!("{user}/IncomingWebhook/{password}/{host}")
+        };
+        let hook = hook.trim_end_matches('/');
+        ensure!(hook.split(['@', '/']).count() >= 5 && hook.split(['@', '/']).all(is_token), FORM);
+        let host = address.option(&["host"]).unwrap_or(OLD_HOST);
+        format!("https://{host}/{}/{hook}", if host == OLD_HOST { "webhook" } else { "webhookb2" })
+    } else {
+        let is_ours = |key: &str| ["title", "color", "host"].contains(&&*key.to_ascii_lowercase());
+        with_query(format!("https://{host}{path}"), address.pairs().filter(|(key, _)| !is_ours(key)))
+    };
+    Ok(Post::json(url, ChatFormat::Teams.payload(message)))
+}
+
+fn mattermost(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    let mut path = address.segments();
+    let token = path.next().filter(|token| is_token(token));
+    let token = token.context("the URL must look like mattermost://HOST/TOKEN")?;
+    let icon = address.option(&["icon", "icon_emoji", "icon_url"]);
+    let body = json!({
+        "text": markdown(message, "**"),
+        "username": address.name(),
+        "channel": path.next(),
+        "icon_url": icon.filter(|icon| icon.contains("://")),
+        "icon_emoji": icon.filter(|icon| !icon.contains("://")),
+    });
+    Ok(Post::json(format!("{}://{}/hooks/{token}", address.web_scheme(), address.host), body))
+}
+
+fn rocket_chat(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    let mut path = address.segments();
+    let tokens = path.next().zip(path.next()).filter(|(id, token)| is_token(id) && is_token(token));
+    let (id, token) = tokens.context("the URL must look like rocketchat://HOST/ID/TOKEN")?;
+    let channel = path
+        .next()
+        .map(|name| if name.starts_with('@') { name } else { format!("#{}", name.trim_start_matches('#')) });
+    let body = json!({"text": markdown(message, "*"), "username": address.name(), "channel": channel});
+    Ok(Post::json(format!("{}://{}/hooks/{id}/{token}", address.web_scheme(), address.host), body))
+}
+
+fn google_chat(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    let login = address.option(&["key"]).zip(address.option(&["token"]));
+    let (key, token) = login.context("the URL must look like googlechat://HOST/PATH?key=KEY&token=TOKEN")?;
+    let url =
+        with_query(format!("https://{}{}", address.host, address.path), [("key", key), ("token", token)]);
+    Ok(Post::json(url, ChatFormat::GoogleChat.payload(message)))
+}
+
 fn telegram(address: &Address<'_>, message: &ChatMessage) -> Result<Vec<Post>> {
     let Address { user: bot, password: key, .. } = address;
     let chats = address.option(&["chats", "channels"]).filter(|_| is_token(bot) && is_token(key));
@@ -120,7 +204,7 @@ fn ntfy(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
         "icon",
     ];
     ensure!(address.path.len() > 1, "the URL must look like ntfy://HOST/TOPIC");
-    let scheme = address.option(&["scheme"]).unwrap_or_else(|| web_scheme(address));
+    let scheme = address.option(&["scheme"]).unwrap_or_else(|| address.web_scheme());
     let host = if address.host.is_empty() { "ntfy.sh" } else { address.host };
     let options = OPTIONS.into_iter().filter_map(|name| Some((name, address.option(&[name])?)));
     let off = ["cache", "firebase"].into_iter().filter(|name| address.switch(name) == Some(false));
@@ -134,7 +218,7 @@ fn gotify(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
     let parts = address.path.trim_end_matches('/').rsplit_once('/').filter(|(_, token)| is_token(token));
     let (path, token) = parts.context("the URL must look like gotify://HOST/TOKEN")?;
     let body = json!({"title": address.option(&["title"]), "message": plain(message, usize::MAX), "priority": priority(address)?});
-    let url = format!("{}://{}{path}/message", web_scheme(address), address.host);
+    let url = format!("{}://{}{path}/message", address.web_scheme(), address.host);
     Ok(Post::json(url, body).with("x-gotify-key", Some(token.to_owned())))
 }
 
@@ -153,58 +237,6 @@ fn pushover(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
         "priority": priority(address)?.map(|priority| priority.clamp(-2, 1)),
     });
     Ok(Post::json("https://api.pushover.net/1/messages.json".to_owned(), body))
-}
-
-fn generic(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
-    const OPTIONS: [&str; 7] =
-        ["contenttype", "disabletls", "template", "title", "titlekey", "messagekey", "method"];
-    let (mut query, mut headers, mut fields) = (Vec::new(), Vec::new(), Map::new());
-    for (key, value) in &address.options {
-        if let Some(name) = key.strip_prefix('@') {
-            headers.push((header_name(name), value.clone()));
-        } else if let Some(name) = key.strip_prefix('$') {
-            fields.insert(name.to_owned(), json!(value));
-        } else if !OPTIONS.contains(&&*key.to_ascii_lowercase()) {
-            query.push((key.strip_prefix("__").unwrap_or(key), value.as_str()));
-        }
-    }
-    let text = plain(message, usize::MAX);
-    let body = match address.option(&["template"]) {
-        None => text,
-        Some("json" | "JSON") => {
-            let key = |option, default: &str| address.option(&[option]).unwrap_or(default).to_owned();
-            fields.extend(address.option(&["title"]).map(|title| (key("titlekey", "title"), json!(title))));
-            fields.insert(key("messagekey", "message"), json!(text));
-            json!(fields).to_string()
-        }
-        Some(_) => bail!("the only template of a generic URL is json"),
-    };
-    let url = with_query(format!("{}://{}{}", web_scheme(address), address.host, address.path), query);
-    let mut post = Post::new(url, address.option(&["contenttype"]).unwrap_or("application/json"), body)
-        .with("authorization", address.basic_login());
-    post.method = address.option(&["method"]).unwrap_or("POST").to_ascii_uppercase();
-    post.headers.extend(headers);
-    Ok(post)
-}
-
-/// Turns `apiKey` and `Api-Key` into `api-key`.
-fn header_name(written: &str) -> String {
-    let mut name = String::new();
-    for (letter, before) in written.chars().zip("-".chars().chain(written.chars())) {
-        if letter.is_ascii_uppercase() && before.is_ascii_lowercase() {
-            name.push('-');
-        }
-        name.push(letter.to_ascii_lowercase());
-    }
-    name
-}
-
-fn web_scheme(address: &Address<'_>) -> &'static str {
-    if address.scheme.ends_with("+http") || address.switch("disabletls") == Some(true) {
-        "http"
-    } else {
-        "https"
-    }
 }
 
 fn priority(address: &Address<'_>) -> Result<Option<i32>> {

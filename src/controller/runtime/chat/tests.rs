@@ -102,6 +102,24 @@ fn each_step_of_a_node_has_one_message() {
     }
 }
 
+#[test]
+fn a_receiver_of_json_templates_gets_no_prose() {
+    let json = r#"{"node": "%s"}"#;
+    for (url, format, template, gets_prose) in [
+        ("generic://a", Some(ChatFormat::Shoutrrr), json, false),
+        ("generic+https://a?template=json", Some(ChatFormat::Shoutrrr), json, false),
+        ("generic://a?template=json", Some(ChatFormat::Shoutrrr), json, true),
+        ("generic://a", Some(ChatFormat::Shoutrrr), "Draining %s", true),
+        ("discord://a@1", Some(ChatFormat::Shoutrrr), json, true),
+        ("generic://a", None, json, true),
+    ] {
+        let nodes = NodeMessages { drain: Some(template.to_owned()), ..NodeMessages::default() };
+        let options = NotifyOptions { format, nodes, ..NotifyOptions::default() };
+        assert_eq!(options.is_for(url, &ChatMessage::titled("has failed")), gets_prose, "{url} {template}");
+        assert!(options.is_for(url, &ChatMessage::of_template(template)));
+    }
+}
+
 #[tokio::test]
 async fn no_error_repeats_a_part_of_the_url() {
     for url in [
@@ -112,6 +130,12 @@ async fn no_error_repeats_a_part_of_the_url() {
         "discord://S3CRET",
         "discord://1@S3CRET",
         "slack://hook:S3CRET-b@webhook",
+        "teams://S3CRET",
+        "teams://g@t/S3CRET",
+        "mattermost://S3CRET",
+        "rocketchat://a/S3CRET",
+        "googlechat://a/b?token=S3CRET",
+        "matrix://a:S3CRET@b",
         "telegram://1:S3CRET@telegram",
         "ntfy://S3CRET",
         "ntfy://a/b?scheme=S3CRET",

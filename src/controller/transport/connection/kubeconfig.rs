@@ -114,7 +114,7 @@ fn unreadable(path: &Path, error: KubeconfigError) -> anyhow::Error {
 pub struct Selection {
     files: Files,
     /// `None` if the flags say it all.
-    name: Option<String>,
+    pub name: Option<String>,
     context: Context,
     overrides: Overrides,
     /// The `proxy-url` of the cluster.

@@ -79,6 +79,11 @@ impl Target {
         }
     }
 
+    /// Returns the name of the context in the kubeconfig.
+    pub(crate) fn context_name(&self) -> Option<&str> {
+        self.selection.as_ref()?.name.as_deref()
+    }
+
     /// Returns the same target with the user's present credentials.
     pub(super) async fn renewed(mut self) -> anyhow::Result<Self> {
         if let Some(selection) = self.selection.clone() {
