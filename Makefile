@@ -63,7 +63,7 @@ test-machine: ## Reboots a Debian guest in QEMU with the chart and the reboot co
 	@$(STAGE) "cases on a real machine" $(TEST) --test nodes \
 		--config 'target."cfg(unix)".runner = ["e2e/machine/testbed", "run", "$(abspath $(or $(CARGO_TARGET_DIR),target))/machine"]' -- --machine $(ONLY)
 
-test-neighbours: testbed build ## Runs drainplan beside the real Argo CD, Flux, Karpenter, k9s and Rook; needs micromamba. [ONLY="argocd flux karpenter k9s rook"]
+test-neighbours: testbed build ## Runs drainplan beside the real Argo CD, Flux, Karpenter, k9s and Rook; needs micromamba. [ONLY="argocd argocd-chart flux flux-chart karpenter k9s rook"]
 	@$(STAGE) "real neighbours" e2e/neighbours/run $(DEBUG) $(ONLY)
 
 test-slow: $(SLOW) ## Runs make test-extended, and the tests that take hours together. For each night.
@@ -129,8 +129,9 @@ crds-check: build # Compares crds/drainplan.yaml with the output of the program.
 screens: # Writes the snapshots of screens and chat messages again. Read their differences with git diff.
 	@INSTA_UPDATE=always cargo test --locked --package drainplan --lib -- screens:: chat::format::
 
-crds: build # Writes crds/drainplan.yaml.
+crds: build # Writes crds/drainplan.yaml, and the schema of the plan in the chart.
 	@$(DEBUG)/kubectl-drainplan crd > crds/drainplan.yaml.new && mv crds/drainplan.yaml.new crds/drainplan.yaml
+	@MAKE_CRDS=1 $(TEST) --test offline chart::the_schema
 
 docs: # Writes the examples in docs/reasons.md from e2e/reasons.yaml.
 	@$(STAGE) "docs/reasons.md" env MAKE_DOCS=1 $(TEST) --test offline the_page_shows_the_messages

@@ -114,6 +114,7 @@ notifications:
   eachNode:
     enabled: false
   # slack, teams or google-chat. Default: the host of the URL decides, and an unknown host gets the format of Slack
+  # With shoutrrr, a generic URL gets the requests that kured sends.
   format: ""
   # The certificate of a private CA: the name of a ConfigMap or of a Secret, and the key in it. Default: the public CAs
   ca:
@@ -181,7 +182,8 @@ reboot:
   requirePlan: true
   # Creates the DrainPlan drainplan-reboot, which takes each node that needs a reboot. Without a plan no node is rebooted.
   plan:
-    enabled: false
+    # true or false. Default: false, but if you set spec, the chart refuses to guess
+    enabled: null
     # Gives a running Job ten minutes, or half of timeouts.node if that is less. The other pods of its node stay meanwhile.
     awaitJobs: true
     # Fields of the plan's spec. They override the chart's defaults, which docs/chart.md lists.

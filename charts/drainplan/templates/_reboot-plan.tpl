@@ -47,6 +47,19 @@ spec:
   {{- toYaml $spec | nindent 2 }}
 {{- end }}
 
+{{- /* Fails for a time zone that the CRD would refuse. In values.schema.json, the error would list all 600 names. */}}
+{{- define "drainplan.checkTimeZones" }}
+{{- with (.Values.reboot.plan.spec | default dict).windows }}
+{{- $schema := (first ($.Files.Get "crd.yaml" | fromYaml).spec.versions).schema.openAPIV3Schema }}
+{{- $check := first (index $schema.properties.spec.properties.windows.items.properties.timeZone "x-kubernetes-validations") }}
+{{- range . }}
+{{- if and .timeZone (not (contains (squote (lower .timeZone)) $check.rule)) }}
+{{- fail (printf "reboot.plan.spec.windows: the timeZone %q %s" .timeZone $check.message) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- /* Lets the pod of the Job apply the plan, with the image and on the nodes of the controller. Takes (list $ pod). */}}
 {{- define "drainplan.configurePlanJob" }}
 {{- $root := index . 0 }}

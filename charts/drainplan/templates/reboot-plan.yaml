@@ -7,19 +7,27 @@ delete a plan of an earlier chart, if that plan left the release.
 */}}
 {{- $hasResource := .Capabilities.APIVersions.Has "drainplan.dev/v1alpha1/DrainPlan" }}
 {{- /* `helm upgrade --reuse-values` from an older chart has no such values. */}}
-{{- if dig "plan" "enabled" false (.Values.reboot | default dict) }}
+{{- $wanted := dig "plan" dict (.Values.reboot | default dict) | default dict }}
+{{- if and $wanted.spec (not (kindIs "bool" $wanted.enabled)) }}
+{{- fail "reboot.plan.spec is set, but reboot.plan.enabled is not. Set it to true or false. If your values have the key `reboot:` or `plan:` twice, merge the two: Helm reads only the last one" }}
+{{- end }}
+{{- if $wanted.enabled }}
 {{- if not .Values.components.reboot }}
 {{- fail "reboot.plan.enabled needs components.reboot" }}
 {{- end }}
+{{- include "drainplan.checkTimeZones" $ }}
 {{- $seesCluster := lookup "v1" "Namespace" "" "kube-system" }}
 {{- if $seesCluster }}
 {{- include "drainplan.manifest" (list $ "reboot-plan-job.yaml") }}
 {{- end }}
 {{- if or (not $seesCluster) (include "drainplan.hasUnownedPlan" $) }}
 {{- $plan := include "drainplan.rebootPlan" $ | fromYaml }}
-{{- /* Argo CD does not compare hooks, so output for git must have none. A plain `helm template` knows no kinds. */}}
-{{- $knowsKinds := .Capabilities.APIVersions.Has "apps/v1/Deployment" }}
-{{- if and .Values.crds.enabled $knowsKinds (not $hasResource) }}
+{{- /*
+A dry run of Helm refuses an object without its CRD, unless it is a hook. Argo CD does not compare hooks, so its output must have none.
+Both know the kinds of the cluster, but only Helm's own list has those of subresources.
+*/}}
+{{- $isDryRun := .Capabilities.APIVersions.Has "apps/v1/Scale" }}
+{{- if and .Values.crds.enabled $isDryRun (not $hasResource) }}
 {{- $_ := set $plan.metadata.annotations "helm.sh/hook" "post-install,post-upgrade" }}
 {{- end }}
 ---
