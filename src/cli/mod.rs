@@ -55,7 +55,7 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Retry(arguments) => wait_for(retry::run(global, arguments)),
         Command::Nodes(arguments) => wait_for(nodes::run(global, arguments)),
         Command::CleanNodes(arguments) => wait_for(clean_nodes::run(global, arguments)),
-        Command::Import(args::Import::Kured { name }) => wait_for(import::run(global, name.as_deref())),
+        Command::Import(args::Import::Kured(flags)) => wait_for(import::run(global, flags)),
         Command::List => wait_for(list::run(global)),
         Command::Stop { plan } => wait_for(stop::run(global, plan)),
         Command::Resume { plan, accept: true, yes } => wait_for(resume::accept::run(global, plan, *yes)),

@@ -279,6 +279,9 @@ Examples:
   # Find kured in any namespace, and save the values.
   kubectl drainplan import kured > from-kured.yaml
 
+  # Print a HelmRelease for Flux. For Argo CD, write --for argocd.
+  kubectl drainplan import kured --for flux --registry ghcr.io/OWNER > drainplan.yaml
+
   # Read the output of helm template instead of a cluster.
   kubectl drainplan import kured --from kured.yaml > from-kured.yaml";
 

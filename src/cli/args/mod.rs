@@ -4,6 +4,7 @@ pub mod connection;
 pub mod drain;
 mod go_flags;
 mod help;
+pub mod import;
 pub mod label_selector;
 pub mod plan_flags;
 pub mod timeout;
@@ -185,10 +186,7 @@ pub enum Command {
 pub enum Import {
     /// Read the DaemonSet of kured, and print Helm values with its behaviour.
     #[command(after_help = help::IMPORT)]
-    Kured {
-        /// Name of the DaemonSet, if there are several.
-        name: Option<String>,
-    },
+    Kured(import::Kured),
 }
 
 /// What a completion script is for.

@@ -7,7 +7,8 @@ use std::str::FromStr;
 use anyhow::{Context as _, Result, ensure};
 use jiff::SignedDuration;
 
-use super::find::{Kured, Store, is_kured, key_of};
+use super::find::{Kured, Store, key_of};
+use crate::cluster::is_kured;
 
 /// The flags that take no separate value.
 const SWITCHES: [&str; 4] =
@@ -15,16 +16,12 @@ const SWITCHES: [&str; 4] =
 /// Linux passes no longer argument. Variables that repeat each other could grow without this limit.
 const MAX_TEXT: usize = 128 * 1024;
 
-/// Where kubectl finds a value.
+/// Where a person finds a value.
 #[derive(Clone)]
 pub enum Origin {
-    /// A field of the container, which may begin with `--NAME=`.
-    Field {
-        path: String,
-        has_name: bool,
-    },
+    DaemonSet,
     Key(Store, String),
-    /// The value is put together from variables.
+    /// The value is put together from variables, or is in a store that could not be read.
     Mixed,
 }
 
@@ -44,6 +41,8 @@ pub struct Flags {
     pub variables: BTreeMap<String, Setting>,
     known: RefCell<BTreeSet<String>>,
     hidden: RefCell<BTreeSet<String>>,
+    /// The variables that are part of a flag, or of another variable.
+    inserted: RefCell<BTreeSet<String>>,
 }
 
 impl Flags {
@@ -58,22 +57,16 @@ impl Flags {
             is_direct,
             "a script starts kured, so its flags are unknown; write them as args into a copy, and pass that with --from"
         );
-        let command = command.enumerate().map(|(at, word)| (format!("command[{at}]"), word));
-        let mut words =
-            command.chain(args.enumerate().map(|(at, word)| (format!("args[{at}]"), word))).peekable();
-        while let Some((path, word)) = words.next() {
+        let mut words = command.chain(args).peekable();
+        while let Some(word) = words.next() {
             let Some(flag) = word.strip_prefix("--") else { continue };
-            let (name, value, origin) = match flag.split_once('=') {
-                Some((name, value)) => (name, value, Origin::Field { path, has_name: true }),
-                None => match words.next_if(|(_, next)| !SWITCHES.contains(&flag) && !next.starts_with("--"))
-                {
-                    Some((path, value)) => (flag, value.as_str(), Origin::Field { path, has_name: false }),
-                    None => (flag, "true", Origin::Mixed),
-                },
-            };
+            let (name, value) = flag.split_once('=').unwrap_or_else(|| {
+                let value = words.next_if(|next| !SWITCHES.contains(&flag) && !next.starts_with("--"));
+                (flag, value.map_or("true", String::as_str))
+            });
             let is_name = name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_".contains(letter));
             ensure!(is_name, "an argument has no = between its flag and its value, which kured refuses too");
-            let setting = flags.expand(value, origin);
+            let setting = flags.expand(value);
             flags.all.entry(name.to_owned()).or_default().push(setting);
         }
         // A variable replaces a flag, or adds to a list.
@@ -99,30 +92,28 @@ impl Flags {
             let keys = kured.stores.get(&store).into_iter().flat_map(BTreeMap::keys);
             self.variables.extend(keys.map(|key| (format!("{prefix}{key}"), stored(&store, key))));
         }
-        for (at, variable) in kured.container.env.iter().flatten().enumerate() {
+        for variable in kured.container.env.iter().flatten() {
             let setting = match key_of(variable) {
                 Some((store, key)) => stored(&store, key),
                 None if variable.value_from.is_some() => {
                     Setting { text: None, is_secret: false, origin: Origin::Mixed }
                 }
-                None => self.expand(
-                    variable.value.as_deref().unwrap_or_default(),
-                    Origin::Field { path: format!("env[{at}].value"), has_name: false },
-                ),
+                None => self.expand(variable.value.as_deref().unwrap_or_default()),
             };
             self.variables.insert(variable.name.clone(), setting);
         }
     }
 
     /// Replaces `$(NAME)` and `$$`, as the kubelet does.
-    fn expand(&self, written: &str, origin: Origin) -> Setting {
-        let mut setting = Setting { text: Some(String::new()), is_secret: false, origin };
+    fn expand(&self, written: &str) -> Setting {
+        let mut setting = Setting { text: Some(String::new()), is_secret: false, origin: Origin::DaemonSet };
         let mut rest = written;
         while let Some((before, after)) = rest.split_once('$') {
             let reference = after.strip_prefix('(').and_then(|inner| inner.split_once(')'));
             let inserted = if let Some((name, after)) = reference
                 && let Some(variable) = self.variables.get(name)
             {
+                self.inserted.borrow_mut().insert(name.to_owned());
                 setting.is_secret |= variable.is_secret;
                 setting.origin = if written.len() == name.len() + "$()".len() {
                     variable.origin.clone()
@@ -188,6 +179,13 @@ impl Flags {
     /// Returns the flags that nobody has asked for.
     pub fn unknown(&self) -> impl Iterator<Item = &String> {
         self.all.keys().filter(|name| !self.known.borrow().contains(*name))
+    }
+
+    /// Returns the variables that are neither a flag nor a part of one.
+    pub fn other_variables(&self) -> impl Iterator<Item = &String> {
+        self.variables
+            .keys()
+            .filter(|name| !name.starts_with("KURED_") && !self.inserted.borrow().contains(*name))
     }
 
     /// Returns the flags whose values were asked for in vain.

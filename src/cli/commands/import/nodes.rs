@@ -23,31 +23,43 @@ pub fn translate(kured: &Kured, values: &mut Values) {
         "reboot.tolerations",
         pod.tolerations.as_ref().filter(|all| !all.is_empty()).map_or(only_cordon, |all| json!(all)),
     );
-    let mut expressions = of_affinity(pod, values);
-    expressions.extend(of_taints(kured, values));
+    let placement =
+        json!({"metadata": {}, "spec": {"nodeSelector": pod.node_selector, "affinity": pod.affinity}});
+    let placement = cluster::placement_of(&placement.to_string()).unwrap_or_default();
+    let (selected, others): (Vec<&Node>, Vec<&Node>) =
+        kured.nodes.iter().partition(|node| decoded(node).is_some_and(|it| placement.selects(&it)));
+    let mut expressions = of_affinity(kured, &others, values);
+    expressions.extend(of_taints(pod, &selected, values));
     if !expressions.is_empty() {
         values.plan("nodes.selector.matchExpressions", expressions);
     }
     values.plan("nodes.whenCordoned", "Drain");
 
-    let is_member = |node: &&Node| {
-        cluster::Node::from_json(&json!(node).to_string())
-            .is_ok_and(|it| it.has_api_role() || it.has_etcd_role())
-    };
+    let is_member = |node: &&Node| decoded(node).is_some_and(|it| it.has_api_role() || it.has_etcd_role());
     let members: Vec<&Node> = kured.nodes.iter().filter(is_member).collect();
     if kured.nodes.is_empty() {
-        values.differ("The nodes were not read. If a taint keeps kured from some, leave them out of the plan's nodes.selector.");
+        values.differ("The nodes were not read. If a taint keeps kured from some, nothing reboots them, and the status names them until you leave them out of the plan's nodes.selector.");
     }
     if kured.nodes.is_empty()
-        || (members.len() < 3 && members.iter().any(|node| barrier(pod, node).is_none()))
+        || (members.len() < 3
+            && members.iter().any(|node| selected.contains(node) && barrier(pod, node).is_none()))
     {
         values.plan("pace.allowControlPlaneOutage", true);
         values.differ("allowControlPlaneOutage: with fewer than three control-plane nodes, a reboot stops the API server, as under kured. With more, remove that line.");
     }
 }
 
-fn of_affinity(pod: &PodSpec, values: &mut Values) -> Vec<Value> {
-    let affinity = pod.affinity.as_ref().and_then(|it| it.node_affinity.as_ref());
+fn decoded(node: &Node) -> Option<cluster::Node> {
+    cluster::Node::from_json(&json!(node).to_string()).ok()
+}
+
+fn without(hosts: &[&String]) -> Option<Value> {
+    (!hosts.is_empty()).then(|| json!({"key": HOSTNAME, "operator": "NotIn", "values": hosts}))
+}
+
+/// Returns the affinity as a label selector. If there is none that says the same, it leaves out `others` one by one.
+fn of_affinity(kured: &Kured, others: &[&Node], values: &mut Values) -> Vec<Value> {
+    let affinity = kured.pod.affinity.as_ref().and_then(|it| it.node_affinity.as_ref());
     values.set("reboot.affinity.nodeAffinity", affinity);
     let Some(required) =
         affinity.and_then(|it| it.required_during_scheduling_ignored_during_execution.as_ref())
@@ -60,17 +72,18 @@ fn of_affinity(pod: &PodSpec, values: &mut Values) -> Vec<Value> {
     {
         return expressions.iter().map(|it| json!(it)).collect();
     }
-    values.differ("affinity: the component keeps it, but no label selector says the same. Leave the other nodes out of the plan's nodes.selector.");
-    Vec::new()
+    values.differ("affinity: the component keeps it, but no label selector says the same. The plan's nodes.selector leaves out the other nodes by name, as far as they were read, so add those that join later.");
+    let hosts: Vec<&String> = others.iter().filter_map(|node| node.labels().get(HOSTNAME)).collect();
+    Vec::from_iter(without(&hosts))
 }
 
 /// Leaves out the nodes with a taint that kured does not tolerate: by the label of the same name, or else one by one.
-fn of_taints(kured: &Kured, values: &mut Values) -> Vec<Value> {
-    let reached = kured.nodes.iter().filter(|node| barrier(&kured.pod, node).is_none());
+fn of_taints(pod: &PodSpec, nodes: &[&Node], values: &mut Values) -> Vec<Value> {
+    let reached = nodes.iter().filter(|node| barrier(pod, node).is_none());
     let labels_of_reached: BTreeSet<&String> = reached.flat_map(|node| node.labels().keys()).collect();
     let (mut names, mut labels, mut hosts) = (Vec::new(), BTreeSet::new(), Vec::new());
-    for node in &kured.nodes {
-        let Some(Taint { key, .. }) = barrier(&kured.pod, node) else { continue };
+    for node in nodes {
+        let Some(Taint { key, .. }) = barrier(pod, node) else { continue };
         names.push(node.name_any());
         if node.labels().contains_key(key) && !labels_of_reached.contains(key) {
             labels.insert(key);
@@ -81,8 +94,11 @@ fn of_taints(kured: &Kured, values: &mut Values) -> Vec<Value> {
     if !names.is_empty() {
         values.differ(format!("tolerations: taints keep kured from {}, so the plan's selector leaves them out, and nothing reboots them.", list(&names)));
     }
-    let by_name = (!hosts.is_empty()).then(|| json!({"key": HOSTNAME, "operator": "NotIn", "values": hosts}));
-    labels.into_iter().map(|key| json!({"key": key, "operator": "DoesNotExist"})).chain(by_name).collect()
+    labels
+        .into_iter()
+        .map(|key| json!({"key": key, "operator": "DoesNotExist"}))
+        .chain(without(&hosts))
+        .collect()
 }
 
 /// Returns a lasting taint that keeps the pod from a node.

@@ -1,58 +1,48 @@
-//! The steps from kured to drainplan. At no time do both reboot nodes.
+//! The steps from kured to drainplan. Their order is safe, because the plan waits while kured runs.
+
+use std::path::PathBuf;
 
 use serde_json::json;
 
+use super::chat::SECRET;
 use super::find::{Kured, Store};
 use super::flags::Origin;
-use super::translate::CHAT_SECRET;
+use super::for_git::EXAMPLE_REGISTRY;
 use super::values::Values;
 use crate::api::words::{count, plural};
 use crate::api::{ClusterFlags, Command, shell_word, visible_line};
-use crate::cli::read::gitops::git_manager;
+use crate::cli::args::import::{self, GitTool};
+use crate::cli::read::gitops::GitManager;
 use crate::cli::terminal::table::lines_of;
 
 /// What to do, and the lines to paste.
 type Step = (String, Vec<String>);
 
-pub fn text(kured: &Kured, values: &Values, flags: &ClusterFlags) -> String {
-    let ClusterFlags { kubectl, helm } = flags;
-    let install = |pause: &str| {
-        format!(
-            "helm upgrade --install drainplan oci://$REGISTRY/charts/drainplan --version $VERSION -n drainplan-system --create-namespace \
-             --values drainplan-values.yaml{pause} --wait{helm}"
-        )
-    };
-    let status = format!("kubectl drainplan status drainplan-reboot{kubectl}");
-    let lost = match values.lost.len() {
-        0 => "No setting is lost".to_owned(),
-        lost => format!("{} {} lost", count(lost, "setting"), plural(lost, "is", "are")),
-    };
-    let mut steps: Vec<Step> = vec![
-        (format!("Save the values as from-kured.yaml, and read their comments. {lost}."), Vec::new()),
-        create_values_file(helm),
-    ];
-    steps.extend(values.chat.as_ref().map(|origin| copy_url(kured, origin, flags)));
+/// The command line of this import.
+pub struct Asked<'a> {
+    pub wishes: &'a import::Kured,
+    pub from: &'a [PathBuf],
+    pub namespace: Option<&'a str>,
+}
+
+pub fn text(kured: &Kured, values: &Values, asked: &Asked<'_>, flags: &ClusterFlags) -> String {
+    let object = json!({"metadata": kured.metadata});
+    let manager = GitManager::of(&object);
+    let of_kured = manager.as_ref().map(|it| if it.tool == "Flux" { GitTool::Flux } else { GitTool::ArgoCd });
+    let tool = asked.wishes.tool.or(of_kured);
+    let status = format!("kubectl drainplan status drainplan-reboot{}", flags.kubectl);
+
+    let mut steps = vec![save(values, tool, asked, flags)];
+    steps.extend(values.chat.as_ref().map(|origin| store_url(kured, origin, tool, flags)));
+    let (install, mut commands) = install(tool, flags);
+    commands.push(status.clone());
+    steps.push((format!("{install} The plan reboots nothing while kured runs. Correct each other line with ✗ in its status."), commands));
+    let (remove, mut commands) = remove(kured, manager, flags);
+    commands.push(status);
+    let keep = values.keep.as_ref().map(|writer| format!(" But {writer} must stay.")).unwrap_or_default();
     steps.push((
-        "Install drainplan with its plan paused. REGISTRY and VERSION are those of make publish. Until kured is gone, \
-         apply each change of your values with this command, because Helm resumes the plan without the --set.".into(),
-        vec![install(" --set reboot.plan.spec.suspend=true")],
-    ));
-    if values.chat.is_some() {
-        let test = format!(
-            "kubectl exec -n drainplan-system deployment/drainplan-controller{kubectl} -- /drainplan-controller test-chat"
-        );
-        steps.push(("Send a test message.".into(), vec![test]));
-    }
-    steps.push(("Look at the windows and the rehearsal. Correct each line with ✗, which would block a node. The warnings about kured and the pause are expected, so do not resume yet.".into(), vec![format!("kubectl drainplan windows drainplan-reboot{kubectl}"), status.clone()]));
-    steps.push((
-        "Repeat this until it lists no node that kured has cordoned. Nothing would uncordon that node later."
-            .into(),
-        vec![format!("kubectl get nodes --field-selector spec.unschedulable=true{kubectl}")],
-    ));
-    steps.push(remove(kured, flags));
-    steps.push((
-        "Resume the plan. If a node needs a reboot and a window is open, its drain begins at once.".into(),
-        vec![install(""), status],
+        format!("{remove}{keep} If a node needs a reboot and a window is open, its drain then begins. The status names any node that kured has left cordoned."),
+        commands,
     ));
 
     let mut text = "Nothing was changed. To move from kured to drainplan:\n".to_owned();
@@ -65,91 +55,129 @@ pub fn text(kured: &Kured, values: &Values, flags: &ClusterFlags) -> String {
     text + "\n"
 }
 
-/// Keeps the values that a user has, in a file or only in the release. Helm resets each value that the file lacks.
-fn create_values_file(helm: &str) -> Step {
-    let prose = "Create drainplan-values.yaml, unless you have it. This command saves the values of an installed drainplan. \
-                 If Helm finds no release, the command copies from-kured.yaml. Otherwise merge that file into yours by hand, \
-                 so that no key appears twice.";
-    // After any other error of Helm there must be no file, or the next step would reset the values of the release.
-    let get = format!("helm get values drainplan -n drainplan-system -o yaml{helm}");
-    let command = format!(
-        "test -e drainplan-values.yaml || {get} > drainplan-values.yaml \
-         || {{ rm drainplan-values.yaml; case $({get} 2>&1) in \
-         *'release: not found'*) cp from-kured.yaml drainplan-values.yaml;; *) false;; esac; }}"
+fn save(values: &Values, tool: Option<GitTool>, asked: &Asked<'_>, flags: &ClusterFlags) -> Step {
+    let lost = match values.lost.len() {
+        0 => "No setting is lost.".to_owned(),
+        lost => format!("{} {} lost.", count(lost, "setting"), plural(lost, "is", "are")),
+    };
+    let Some(tool) = tool else {
+        let prose = format!(
+            "Save the values as from-kured.yaml, and read their comments. {lost} Copy the file to drainplan-values.yaml. If you have \
+             that file already, merge the two by hand, so that no key appears twice."
+        );
+        return (prose, vec!["cp -n from-kured.yaml drainplan-values.yaml".to_owned()]);
+    };
+    let (name, kind) =
+        if tool == GitTool::Flux { ("flux", "HelmRelease") } else { ("argocd", "Application") };
+    if asked.wishes.tool.is_some() {
+        let registry = if asked.wishes.registry.is_none() {
+            format!(" Replace {EXAMPLE_REGISTRY} by your registry.")
+        } else {
+            String::new()
+        };
+        return (
+            format!("Save the {kind} as drainplan.yaml, and read its comments. {lost}{registry}"),
+            Vec::new(),
+        );
+    }
+    let prose = format!(
+        "kured comes from git, so put drainplan there too. Print its {kind}, and read the comments. {lost}"
     );
-    (prose.into(), vec![command])
+    let again = again(asked).and(["--for", name]).line(flags);
+    (prose, Vec::from_iter(again.map(|line| line + " --registry $REGISTRY > drainplan.yaml")))
 }
 
-/// Copies the URL through a pipe, so that it appears on no screen and in no history.
-fn copy_url(kured: &Kured, origin: &Origin, flags: &ClusterFlags) -> Step {
-    let kubectl = &flags.kubectl;
-    let get = |kind, name, output: String| {
-        Command::on_object("get", kind, &kured.namespace, name).and(["-o", &output]).line(flags)
-    };
-    let read = match origin {
-        Origin::Field { path, has_name } => {
-            let field = get(
-                "daemonset",
-                &kured.name,
-                format!("jsonpath={{.spec.template.spec.containers[{}].{path}}}", kured.index),
-            );
-            field.map(|command| command + if *has_name { " | cut -d= -f2-" } else { "" })
-        }
+/// Returns the same import.
+fn again(Asked { wishes, from, namespace }: &Asked<'_>) -> Command {
+    let mut command = Command::drainplan(["import", "kured"]).and(wishes.name.as_deref());
+    for path in *from {
+        command = command.and(["--from", &path.to_string_lossy()]);
+    }
+    let flags = [("-n", *namespace), ("--time-zone", wishes.time_zone.as_deref())];
+    command.and(flags.into_iter().filter_map(|(flag, value)| Some([flag, value?])).flatten())
+}
+
+/// The URL goes through a file, so that it appears in no history.
+fn store_url(kured: &Kured, origin: &Origin, tool: Option<GitTool>, flags: &ClusterFlags) -> Step {
+    let place = match origin {
+        Origin::DaemonSet => format!("in DaemonSet {}", kured.key()),
         Origin::Key(Store { is_secret, name }, key) => {
-            let (kind, decode) = if *is_secret { ("secret", " | base64decode") } else { ("configmap", "") };
-            get(kind, name, format!("go-template={{{{index .data {}{decode}}}}}", json!(key)))
+            format!(
+                "in {} {}/{name}, under {key}",
+                if *is_secret { "Secret" } else { "ConfigMap" },
+                kured.namespace
+            )
         }
-        Origin::Mixed => None,
+        Origin::Mixed => "in its variables".to_owned(),
     };
-    let create = |file| {
+    if tool.is_some() {
+        let prose = format!(
+            "Add the Secret {SECRET} in the namespace drainplan-system, in the way in which you keep secrets. Its key url is the URL \
+             of your chat, which kured has {place}."
+        );
+        return (prose, Vec::new());
+    }
+    let kubectl = &flags.kubectl;
+    let commands = vec![
+        format!("kubectl create namespace drainplan-system{kubectl}"),
         format!(
-            "kubectl create secret generic {CHAT_SECRET} -n drainplan-system --from-file=url={file}{kubectl}"
-        )
-    };
-    let (prose, command) = match read {
-        Some(read) => {
-            ("Copy the URL of your chat into a Secret.", format!("{read} | {}", create("/dev/stdin")))
-        }
-        None => (
-            "Save the URL of your chat as webhook-url.txt, and put it into a Secret.",
-            create("webhook-url.txt"),
+            "kubectl create secret generic {SECRET} -n drainplan-system --from-file=url=webhook-url.txt{kubectl}"
         ),
-    };
-    (prose.into(), vec![format!("kubectl create namespace drainplan-system{kubectl}"), command])
+    ];
+    (
+        format!(
+            "Save the URL of your chat as webhook-url.txt, and put it into a Secret. kured has it {place}."
+        ),
+        commands,
+    )
+}
+
+fn install(tool: Option<GitTool>, flags: &ClusterFlags) -> Step {
+    match tool {
+        Some(GitTool::Flux) => ("Commit drainplan.yaml into a folder that Flux applies.".into(), Vec::new()),
+        Some(GitTool::ArgoCd) => ("Commit drainplan.yaml beside your other Applications.".into(), Vec::new()),
+        // An installed drainplan may have values that no file has.
+        None => (
+            "Install drainplan, with the REGISTRY and the VERSION of your packages.".into(),
+            vec![format!(
+                "helm upgrade --install drainplan oci://$REGISTRY/charts/drainplan --version $VERSION -n drainplan-system \
+                 --create-namespace --reset-then-reuse-values --values drainplan-values.yaml --wait{}",
+                flags.helm
+            )],
+        ),
+    }
 }
 
 /// A DaemonSet that is only deleted comes back with the next run of its tool.
-fn remove(kured: &Kured, flags: &ClusterFlags) -> Step {
-    let object = json!({"metadata": kured.metadata});
-    let of = |kind: &str, key: &str| object.get("metadata")?.get(kind)?.get(key)?.as_str();
-    let on_kured = |verb| Command::on_object(verb, "daemonset", &kured.namespace, &kured.name);
-    let wait = Vec::from_iter(on_kured("wait").and(["--for=delete", "--timeout=30m"]).line(flags));
-    if let Some(manager) = git_manager(&object) {
+fn remove(kured: &Kured, manager: Option<GitManager<'_>>, flags: &ClusterFlags) -> Step {
+    if let Some(GitManager { tool, kind, name }) = manager {
         return (
-            format!("Remove kured from git, where the {manager} has it, and wait until it is pruned."),
-            wait,
+            format!(
+                "Remove kured from git, where the {tool} {kind} {name} has it, and let {tool} delete its DaemonSet."
+            ),
+            Vec::new(),
         );
     }
-    let is_own_chart = of("labels", "helm.sh/chart").is_some_and(|chart| chart.starts_with("kured-"));
-    match of("annotations", "meta.helm.sh/release-name") {
-        Some(release) if is_own_chart && release == "kured" => {
-            let namespace = of("annotations", "meta.helm.sh/release-namespace").unwrap_or(&kured.namespace);
+    let annotation = |key| kured.metadata.annotations.as_ref()?.get(key).map(String::as_str);
+    let chart = kured.metadata.labels.as_ref().and_then(|labels| labels.get("helm.sh/chart"));
+    let is_own_chart = chart.is_some_and(|chart| chart.starts_with("kured-"));
+    match annotation("meta.helm.sh/release-name") {
+        Some("kured") if is_own_chart => {
+            let namespace = annotation("meta.helm.sh/release-namespace").unwrap_or(&kured.namespace);
             let uninstall = format!("helm uninstall kured -n {} --wait{}", shell_word(namespace), flags.helm);
             ("Remove kured, also from any file or tool that would install it again.".into(), vec![uninstall])
         }
         // A parent chart has more than kured.
         Some(release) => (
-            format!(
-                "Remove kured from the Helm release {release}, or uninstall that release if it has nothing else."
-            ),
-            wait,
+            format!("Remove kured from the Helm release {release}, or uninstall that release if it has nothing else."),
+            Vec::new(),
         ),
         None if is_own_chart => {
-            ("Remove kured with the tool that applies its chart, such as Helm, Flux or Argo CD.".into(), wait)
+            ("Remove kured with the tool that applies its chart, such as Helm, Flux or Argo CD.".into(), Vec::new())
         }
         None => (
             "Remove kured, also from any file or tool that would apply it again. Its roles, ServiceAccount and Secrets are then unused.".into(),
-            Vec::from_iter(on_kured("delete").line(flags)),
+            Vec::from_iter(Command::on_object("delete", "daemonset", &kured.namespace, &kured.name).line(flags)),
         ),
     }
 }

@@ -2,8 +2,9 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use super::flags::Flags;
-use super::{find, steps, translate};
+use super::{find, for_git, steps, translate};
 use crate::api::{ClusterFlags, DrainPlanSpec};
+use crate::cli::args::import::{GitTool, Kured};
 use crate::planner::Calendar;
 
 fn daemon_set(args: &[&str], changes: &Value) -> Value {
@@ -15,16 +16,32 @@ fn daemon_set(args: &[&str], changes: &Value) -> Value {
         "spec": {"selector": {}, "template": {"spec": pod}}})
 }
 
+fn import(objects: &[Value]) -> anyhow::Result<(Value, String)> {
+    import_with(objects, &Kured::default())
+}
+
 /// Returns the values as a reader of the file gets them, and all that is printed.
 #[tokio::main(flavor = "current_thread")]
-async fn import(objects: &[Value]) -> anyhow::Result<(Value, String)> {
+async fn import_with(objects: &[Value], wishes: &Kured) -> anyhow::Result<(Value, String)> {
     let kured = find::among(objects, None, None)?;
-    let values = translate::values(&kured, &Flags::of(&kured)?)?;
-    let file = values.text(&kured.key())?;
-    assert_eq!(serde_saphyr::from_str::<Value>(&file)?, values.chart);
+    let values = translate::values(&kured, &Flags::of(&kured)?, wishes.time_zone.as_deref())?;
+    let file = values.comments(&kured.key()) + &for_git::manifests(&values.yaml()?, wishes);
+    let place = match wishes.tool {
+        None => "",
+        Some(GitTool::Flux) => "/spec/values",
+        Some(GitTool::ArgoCd) => "/spec/source/helm/valuesObject",
+    };
+    let documents: Vec<Value> = serde_saphyr::from_multiple(&file)?;
+    assert_eq!(documents.last().unwrap().pointer(place), Some(&values.chart));
     let flags = ClusterFlags { kubectl: " --context lab".into(), helm: " --kube-context lab".into() };
-    let printed = steps::text(&kured, &values, &flags) + &file;
-    Ok((values.chart, printed))
+    let steps = steps::text(&kured, &values, &steps::Asked { wishes, from: &[], namespace: None }, &flags);
+    assert!(!steps.contains("\n5. ") && !steps.contains(['|', ';', '&']), "{steps}");
+    Ok((values.chart, steps + &file))
+}
+
+/// Returns a text without its line breaks, and without the signs of comments.
+fn flowing(text: &str) -> String {
+    text.split_whitespace().filter(|word| *word != "#").collect::<Vec<_>>().join(" ")
 }
 
 fn of_flags(args: &[&str]) -> anyhow::Result<(Value, String)> {
@@ -52,35 +69,125 @@ fn a_usual_installation() {
     insta::assert_snapshot!(of_flags(&args).unwrap().1);
 }
 
-#[cfg(unix)]
 #[test]
-fn the_values_of_kured_never_replace_those_of_a_release() {
-    use std::fs;
-
-    let printed = of_flags(&[]).unwrap().1;
-    let step = printed.lines().find(|line| line.contains("helm get values")).unwrap();
-    let cases = [
-        (Some("git"), "printf release", Some("git")),
-        (None, "printf release", Some("release")),
-        (None, "echo 'Error: release: not found' >&2; return 1", Some("kured")),
-        (None, "echo 'Error: Kubernetes cluster unreachable' >&2; return 1", None),
-    ];
-    // People paste the step into a terminal, and into scripts.
-    for (shell, options) in [("sh", &[][..]), ("bash", &["-euo", "pipefail"])] {
-        for (before, helm, after) in cases {
-            let folder = tempfile::tempdir().unwrap();
-            let values = folder.path().join("drainplan-values.yaml");
-            fs::write(folder.path().join("from-kured.yaml"), "kured").unwrap();
-            if let Some(text) = before {
-                fs::write(&values, text).unwrap();
-            }
-            let mut command = std::process::Command::new(shell);
-            command.args(options).args(["-c", &format!("helm() {{ {helm}; }}; {step}")]);
-            let output = command.current_dir(&folder).output().unwrap();
-            assert_eq!(fs::read_to_string(values).ok().as_deref(), after, "{shell}: {helm}");
-            assert_eq!(output.status.success(), after.is_some(), "{shell}: {helm}");
-        }
+fn a_kured_from_git_gets_steps_in_git() {
+    for (label, tool, name, source) in [
+        ("helm.toolkit.fluxcd.io/name", GitTool::Flux, "flux", "url: oci://ghcr.io/lab/charts/drainplan"),
+        ("argocd.argoproj.io/instance", GitTool::ArgoCd, "argocd", "repoURL: ghcr.io/lab/charts"),
+    ] {
+        let mut kured = daemon_set(
+            &["--notify-url=discord://KEY@1", "--message-template-drain=a\n\n b: 0.1.0\n"],
+            &json!({}),
+        );
+        kured["metadata"]["labels"] = json!({label: "kured"});
+        let printed = import(std::slice::from_ref(&kured)).unwrap().1;
+        assert!(
+            printed.contains(&format!("import kured --for {name}")) && !printed.contains("helm upgrade"),
+            "{printed}"
+        );
+        let wishes = Kured { tool: Some(tool), registry: Some("ghcr.io/lab".into()), ..Kured::default() };
+        let printed = import_with(&[kured], &wishes).unwrap().1;
+        assert!(printed.contains(source) && printed.contains(env!("CARGO_PKG_VERSION")), "{printed}");
+        assert!(!printed.contains("--for") && !printed.contains("example.com"), "{printed}");
     }
+}
+
+#[test]
+fn each_part_of_the_pod_is_translated_harmless_or_named() {
+    let variable = |name: &str| json!({"env": [{"name": name, "value": "HUSH"}]});
+    let mount = |path: &str| json!({"volumeMounts": [{"name": "other", "mountPath": path}]});
+    for (args, changes, lost) in [
+        (&["--reboot-sentinel=/sentinel/reboot-required", "--log-format=json"][..], json!({}), None),
+        (&[], variable("GOMAXPROCS"), None),
+        (&["--ds-name=$(NAME)"], variable("NAME"), None),
+        (&[], mount("/etc/localtime"), None),
+        (&[], variable("MAX_UPTIME"), Some("The variable MAX_UPTIME")),
+        (&[], variable("no_proxy"), Some("proxy.noProxy")),
+        (&[], variable("SSL_CERT_DIR"), Some("notifications.ca")),
+        (&[], mount("/etc/ssl/certs"), Some("notifications.ca")),
+        (&[], mount("/scripts"), Some("The mount /scripts")),
+        (&["--reboot-sentinel=/shared/reboot"], mount("/shared"), Some("The mount /shared")),
+        (&[], json!({"lifecycle": {}}), Some("lifecycle hooks")),
+        (&["--lock-ttl=3h"], json!({}), Some("kured went on after 3h")),
+        (&["--force-reboot"], json!({}), Some("onNodeTimeout: DeletePods")),
+    ] {
+        let (values, printed) = import(&[daemon_set(args, &changes)]).unwrap();
+        let said = flowing(&printed);
+        assert!(said.contains(lost.unwrap_or("No setting is lost")) && !said.contains("HUSH"), "{printed}");
+        assert_eq!(said.contains("1 setting is lost"), lost.is_some(), "{printed}");
+        assert!(!values.to_string().contains("DeletePods"));
+    }
+}
+
+#[test]
+fn the_local_time_zone_is_known_or_asked_for() {
+    let zone_of = |changes: Value, source: &str, flag: Option<&str>| {
+        let mut kured = daemon_set(&["--start-time=2am", "--time-zone=Local"], &changes);
+        kured["spec"]["template"]["spec"]["volumes"] =
+            json!([{"name": "zone", "hostPath": {"path": source}}]);
+        let wishes = Kured { time_zone: flag.map(str::to_owned), ..Kured::default() };
+        let result = import_with(&[kured], &wishes).map_err(|error| error.to_string());
+        result.map(|(values, _)| values["reboot"]["plan"]["spec"]["windows"][0]["timeZone"].clone())
+    };
+    let mounted = || json!({"volumeMounts": [{"name": "zone", "mountPath": "/etc/localtime"}]});
+    assert_eq!(zone_of(json!({}), "/", None).unwrap(), "UTC");
+    assert_eq!(
+        zone_of(json!({"env": [{"name": "TZ", "value": "Asia/Tokyo"}]}), "/", None).unwrap(),
+        "Asia/Tokyo"
+    );
+    assert_eq!(zone_of(mounted(), "/usr/share/zoneinfo/Europe/Oslo", None).unwrap(), "Europe/Oslo");
+    assert_eq!(zone_of(mounted(), "/etc/localtime", Some("Europe/Rome")).unwrap(), "Europe/Rome");
+    assert!(zone_of(mounted(), "/etc/localtime", None).unwrap_err().contains("--time-zone Europe/Berlin"));
+}
+
+#[test]
+fn monitoring_is_carried_over() {
+    let mut kured = daemon_set(&[], &json!({}));
+    kured["spec"]["template"]["metadata"] = json!({"labels": {"name": "kured"}});
+    let service = json!({"kind": "Service", "metadata": {"name": "a", "labels": {"app": "metrics"}}, "spec": {"selector": {"name": "kured"}}});
+    let monitor = |app: &str| {
+        json!({"kind": "ServiceMonitor", "spec": {"selector": {"matchLabels": {"app": app}}},
+            "metadata": {"name": app, "labels": {"release": app, "app": "kured", "app.kubernetes.io/managed-by": "Helm"}}})
+    };
+    let rule = json!({"kind": "PrometheusRule", "metadata": {"name": "late"}, "spec": {"expr": "max(kured_reboot_required)"}});
+    let objects = [kured, monitor("web"), service, monitor("metrics"), rule];
+    let (values, printed) = import(&objects).unwrap();
+    assert_eq!(
+        values["monitoring"],
+        json!({"podMonitor": true, "alerts": true, "labels": {"release": "metrics"}})
+    );
+    assert!(flowing(&printed).contains("PrometheusRule ops/late uses kured_reboot_required"), "{printed}");
+    assert_eq!(import(&objects[..3]).unwrap().0["monitoring"], Value::Null);
+}
+
+#[test]
+fn the_writer_of_a_sentinel_must_stay() {
+    let kured = daemon_set(&["--reboot-sentinel=/sentinel/too-old"], &json!({}));
+    let mut writer =
+        daemon_set(&[], &json!({"name": "kured", "image": "busybox", "command": ["touch", "/s/too-old"]}));
+    writer["metadata"]["name"] = json!("kured-marker");
+    let objects = [kured, writer];
+    for (objects, expected) in [
+        (&objects[..], "probably DaemonSet ops/kured-marker, must stay."),
+        (&objects[..1], "/var/run/too-old must stay."),
+    ] {
+        assert!(flowing(&import(objects).unwrap().1).contains(expected));
+    }
+    assert!(!of_flags(&[]).unwrap().1.contains("must stay"));
+}
+
+#[test]
+fn a_generic_webhook_keeps_its_requests_and_a_missing_service_its_templates() {
+    let template = r#"--message-template-drain={"node": "%s"}"#;
+    let (values, printed) = of_flags(&["--notify-url=generic://a/b", template]).unwrap();
+    assert_eq!(values["notifications"]["format"], "shoutrrr");
+    assert!(printed.contains("Your templates are JSON"), "{printed}");
+    let (values, printed) = of_flags(&["--notify-url=smtp://a", template]).unwrap();
+    assert_eq!(
+        values["notifications"],
+        json!({"secret": "drainplan-chat", "eachNode": {"enabled": true, "drain": r#"{"node": "%s"}"#}})
+    );
+    assert!(printed.contains("Alertmanager"), "{printed}");
 }
 
 #[test]
@@ -176,10 +283,10 @@ fn no_secret_is_printed() {
     let secret =
         json!({"kind": "Secret", "metadata": {"name": "chat"}, "stringData": {"url": "discord://HUSH@1"}});
     for (args, expected) in [
-        (&["--notify-url=$(URL)"][..], "get secret/chat"),
-        (&["--notify-url=$(URL)?title=a"], "webhook-url.txt"),
-        (&["--slack-hook-url", "https://hooks.slack.com/services/a/b/HUSH"], "args[1]"),
-        (&["--notify-url=smtp://a:HUSH@b"], "no message is sent"),
+        (&["--notify-url=$(URL)"][..], "in Secret ops/chat, under url"),
+        (&["--notify-url=$(URL)?title=a"], "in its variables"),
+        (&["--slack-hook-url", "https://hooks.slack.com/services/a/b/HUSH"], "in DaemonSet ops/kured"),
+        (&["--notify-url=smtp://a:HUSH@b"], "sends no mail"),
         (&["--notify-url discord://HUSH@1?a=b"], "has no ="),
         (&["--prometheus-url=http://a:HUSH@b"], "ALERTS"),
         (&["--reboot-command=curl ping.test/HUSH"], "may contain a secret"),
@@ -188,7 +295,7 @@ fn no_secret_is_printed() {
     ] {
         let printed = import(&[daemon_set(args, &variables), secret.clone()])
             .map_or_else(|error| format!("{error:#}"), |it| it.1);
-        assert!(printed.contains(expected) && !printed.contains("HUSH"), "{args:?}: {printed}");
+        assert!(flowing(&printed).contains(expected) && !printed.contains("HUSH"), "{args:?}: {printed}");
     }
 }
 
@@ -213,6 +320,12 @@ fn the_plan_keeps_to_the_nodes_of_kured() {
     assert_eq!(plan(&objects), json!([[{"key": role, "operator": "DoesNotExist"}, without_b], null]));
     objects[0]["spec"]["template"]["spec"]["tolerations"] = json!([{"key": role}]);
     assert_eq!(plan(&objects), json!([[without_b], true]));
+
+    let term = |key: &str| json!({"matchExpressions": [{"key": key, "operator": "Exists"}]});
+    let terms = json!({"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term("x"), term("y")]}});
+    objects[0]["spec"]["template"]["spec"]["affinity"] = json!({"nodeAffinity": terms});
+    let without_a = json!({"key": "kubernetes.io/hostname", "operator": "NotIn", "values": ["a"]});
+    assert_eq!(plan(&objects), json!([[without_a, without_b], null]));
 }
 
 #[test]
@@ -229,7 +342,7 @@ fn kured_is_removed_where_it_came_from() {
             &json!({"labels": {label: "kured-5"}, "annotations": {"meta.helm.sh/release-name": release}}),
         );
         let printed = import(&[kured]).unwrap().1;
-        assert!(printed.contains(expected) && !printed.contains("kubectl delete"), "{printed}");
+        assert!(flowing(&printed).contains(expected) && !printed.contains("kubectl delete"), "{printed}");
     }
 }
 

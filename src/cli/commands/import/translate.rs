@@ -1,132 +1,46 @@
 //! Turns each flag of kured into values, or into a note.
 
-use std::path::Path;
-
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result};
 use serde_json::json;
 
 use super::find::Kured;
 use super::flags::{Flags, invalid};
 use super::values::{Values, duration};
-use super::{nodes, window};
-use crate::api::shell_word;
+use super::{chat, monitoring, nodes, pod, sentinel, window};
+use crate::api::names;
 use crate::cli::args::label_selector::PodLabels;
-use crate::controller::NotifyOptions;
 
-pub const CHAT_SECRET: &str = "drainplan-chat";
 /// The flags that are only about kured's own process and lock. Since it uses shoutrrr, kured ignores those for Slack.
-const WITHOUT_EFFECT: [&str; 9] = [
+const WITHOUT_EFFECT: [&str; 8] = [
     "node-id",
     "ds-name",
     "ds-namespace",
-    "lock-annotation",
     "log-format",
     "metrics-host",
     "metrics-port",
     "slack-username",
     "slack-channel",
 ];
-/// SIGRTMIN+5.
-const REBOOT_SIGNAL: u8 = 39;
 
-pub fn values(kured: &Kured, flags: &Flags) -> Result<Values> {
+/// Returns the values. `time_zone` is that of the machines.
+pub fn values(kured: &Kured, flags: &Flags, time_zone: Option<&str>) -> Result<Values> {
     let mut all = Values::default();
     let values = &mut all;
     values.set("components.reboot", true);
     values.set("reboot.plan.enabled", true);
-    window::translate(flags, values)?;
+    window::translate(kured, flags, time_zone, values)?;
     nodes::translate(kured, values);
-    sentinel(kured, flags, values)?;
-    reboot(flags, values)?;
+    sentinel::translate(kured, flags, values)?;
     drain(flags, values)?;
     pod_selectors(flags, values)?;
     pace(flags, values)?;
     labels_and_delays(flags, values)?;
     alerts(flags, values);
-    chat(flags, values);
+    chat::translate(kured, flags, values);
+    monitoring::translate(kured, values);
+    pod::translate(kured, flags, values);
     others(kured, flags, values);
     Ok(all)
-}
-
-fn sentinel(kured: &Kured, flags: &Flags, values: &mut Values) -> Result<()> {
-    let period = flags.seconds("period")?.unwrap_or(3600);
-    let file = flags.text("reboot-sentinel").unwrap_or("/var/run/reboot-required");
-    if let Some(command) = command(flags, "reboot-sentinel-command", "reboot.sentinelCommand", values)? {
-        values.set("reboot.sentinelCommand", command);
-        values.set("reboot.sentinelIntervalSeconds", period.min(86_400));
-        values
-            .differ("--reboot-sentinel-command: an exit code other than 0 and 1 is an error, and not a no.");
-        return Ok(());
-    }
-    let mounted = on_machine(kured, Path::new(file));
-    let file = mounted.clone().unwrap_or_else(|| format!("/{}", file.trim_matches('/')));
-    if file.trim_start_matches("/var") == "/run/reboot-required" {
-        values.differ("sentinelFile: like kured, drainplan now trusts that something creates this file. Without that line, it checks on each node that kernel updates do.");
-    } else if mounted.is_none() {
-        values.differ("--reboot-sentinel: no hostPath volume has this path, so it is taken as a path of the machine. Check reboot.sentinelFile.");
-    }
-    values.set("reboot.sentinelFile", file);
-    Ok(())
-}
-
-/// Returns the path on the machine for a path in the container.
-fn on_machine(kured: &Kured, file: &Path) -> Option<String> {
-    let mounts = kured.container.volume_mounts.iter().flatten();
-    let mount = mounts
-        .filter(|mount| file.starts_with(&mount.mount_path))
-        .max_by_key(|mount| mount.mount_path.len())?;
-    let volume = kured.pod.volumes.iter().flatten().find(|volume| volume.name == mount.name)?;
-    let parts = [
-        &volume.host_path.as_ref()?.path,
-        mount.sub_path.as_deref().unwrap_or_default(),
-        file.strip_prefix(&mount.mount_path).ok()?.to_str()?,
-    ];
-    Some(
-        parts
-            .iter()
-            .flat_map(|part| part.split('/'))
-            .filter(|name| !name.is_empty())
-            .flat_map(|name| ["/", name])
-            .collect(),
-    )
-}
-
-/// Returns a command for a shell. kured only splits its commands into words, so each word is quoted again.
-fn command(flags: &Flags, flag: &str, value: &str, values: &mut Values) -> Result<Option<String>> {
-    let Some(text) = flags.text(flag) else { return Ok(None) };
-    if ["://", "curl ", "wget ", "token", "passw", "secret", "key="]
-        .iter()
-        .any(|sign| text.to_lowercase().contains(sign))
-    {
-        values.lose(format!(
-            "--{flag} may contain a secret, so it is not printed. Copy it into {value} yourself."
-        ));
-        return Ok(None);
-    }
-    let words = shlex::split(text).filter(|words| !words.is_empty()).with_context(|| invalid(flag, text))?;
-    Ok(Some(words.iter().map(|word| shell_word(word)).collect::<Vec<_>>().join(" ")))
-}
-
-fn reboot(flags: &Flags, values: &mut Values) -> Result<()> {
-    let is_default = |command: &String| {
-        command.trim_start_matches("/usr").trim_start_matches("/bin/") == "systemctl reboot"
-    };
-    let command = command(flags, "reboot-command", "reboot.rebootCommand", values)?
-        .filter(|command| !is_default(command));
-    let signal = flags.parsed("reboot-signal")?.unwrap_or(REBOOT_SIGNAL);
-    match flags.text("reboot-method").unwrap_or("command") {
-        "command" => values.set("reboot.rebootCommand", command),
-        "signal" if signal == REBOOT_SIGNAL && flags.text("reboot-sentinel-command").is_none() => {
-            values.set("reboot.privileged", false);
-        }
-        "signal" => {
-            values.set("reboot.rebootCommand", format!("kill -{signal} 1"));
-            values
-                .differ("--reboot-method: with another signal or a sentinel command, the pod is privileged.");
-        }
-        other => bail!(invalid("reboot-method", other)),
-    }
-    Ok(())
 }
 
 fn drain(flags: &Flags, values: &mut Values) -> Result<()> {
@@ -149,12 +63,18 @@ fn drain(flags: &Flags, values: &mut Values) -> Result<()> {
             values.plan("timeouts.node", duration(timeout));
             values.differ("--drain-timeout also limits the wait for volumes, and for replacements before the next node (timeouts.idle).");
         }
-        None => values.differ(
+        None => values.hold(
             "After 30 minutes a node that is not empty is uncordoned, and tried again later (timeouts.node).",
         ),
     }
+    values.hold("A running Job gets ten minutes (reboot.plan.awaitJobs), and the volumes of a node must be detached (afterDrain.awaitVolumesDetached). A pod with the label cluster.x-k8s.io/drain=wait-completed must finish.");
     if flags.is_on("force-reboot") {
-        values.lose("--force-reboot: only an empty node is rebooted. To leave a pod running until the reboot, write a rule with Skip in pods.rules.");
+        values.lose(format!(
+            "--force-reboot: only an empty node is rebooted. To delete the pods that are left after timeouts.node, whatever their PDBs \
+             say, set onNodeTimeout: DeletePods in reboot.plan.spec and components.deletePods: true, and give their namespaces the \
+             label {}=true.",
+            names::ALLOW_DELETE
+        ));
     }
     if flags.parsed::<i32>("skip-wait-for-delete-timeout")?.is_some_and(i32::is_positive) {
         values.lose(
@@ -205,9 +125,12 @@ fn pace(flags: &Flags, values: &mut Values) -> Result<()> {
         "The next node starts as soon as the last one and its pods are back. pace.soak adds a pause."
     });
     values.plan("pace.soak", soak);
-    values.differ("Reboots wait for package managers, for the PDBs of DaemonSets, and while a rebooted node is unhealthy.");
-    if flags.seconds("lock-ttl")?.is_some() {
-        values.differ("--lock-ttl: there is no lock. A node that does not come back stops the plan until it recovers, or you accept or delete it.");
+    values.hold("A node that is not back after 20 minutes (timeouts.maintenance), or that breaks within an hour, stops all reboots until it recovers or you accept it. It is back only with its DaemonSet pods, CPUs and memory (afterDrain.awaitNodePods).");
+    values.hold("The next node waits for the replacements of evicted pods (pace.awaitReplacements), while more than 10% of the nodes are unhealthy (pace.maxUnhealthyNodes), and at the limit maxCordonedNodes. A run ends after two nodes that could not be drained (maxFailedNodes).");
+    values.hold("Control-plane nodes go one at a time, and only while the others are healthy. A node that is not Ready is not rebooted, and no node twice within 24 hours.");
+    values.hold("A reboot waits for package managers, for the shutdown inhibitors of systemd, for the PDBs of DaemonSets, and for the Jobs of system-upgrade-controller.");
+    if let Some(ttl) = flags.seconds("lock-ttl")? {
+        values.lose(format!("--lock-ttl: kured went on after {} without a node that did not come back. drainplan stops after timeouts.maintenance, until that node recovers, or you accept or delete it.", duration(ttl)));
     }
     Ok(())
 }
@@ -253,29 +176,11 @@ fn alerts(flags: &Flags, values: &mut Values) {
     // An alert about an overdue reboot must not prevent that reboot.
     matchers.push(r#"alertname!~"Drainplan.*""#.to_owned());
     values.plan("checks", [json!({"name": "alerts", "query": format!("ALERTS{{{}}}", matchers.join(", "))})]);
-    values.differ("--prometheus-url: alerts must be gone for two minutes, except drainplan's own. After an hour of alerts the run fails, and is tried again (timeouts.checks).");
+    values.hold("--prometheus-url: alerts must be gone for two minutes, except drainplan's own. After an hour of alerts the run fails, and is tried again (timeouts.checks).");
     match flags.text("prometheus-url") {
         Some(url) if url.contains(['@', '?']) => values.lose("--prometheus-url may contain a secret, so it is not printed. Set prometheus.url and prometheus.basicAuth yourself."),
         url => values.set("prometheus.url", url),
     }
-}
-
-fn chat(flags: &Flags, values: &mut Values) {
-    let templates = ["drain", "reboot", "uncordon"]
-        .map(|step| (step, flags.texts(&format!("message-template-{step}")).pop()));
-    let urls = ["notify-url", "slack-hook-url"].map(|flag| flags.settings(flag).last());
-    let Some(url) = urls.into_iter().flatten().find(|url| url.text.as_deref() != Some("")) else { return };
-    match url.text.as_deref().map(|url| NotifyOptions::default().check(url)) {
-        Some(Err(error)) => return values.lose(format!("--notify-url: no message is sent, because {error}.")),
-        Some(Ok(())) => {}
-        None => values.differ("--notify-url was not read, so it is not known whether drainplan has its service. The test message shows that."),
-    }
-    values.chat = Some(url.origin.clone());
-    values.set("notifications", json!({"secret": CHAT_SECRET, "eachNode": {"enabled": true}}));
-    for (step, template) in templates {
-        values.set(&format!("notifications.eachNode.{step}"), template);
-    }
-    values.differ("Messages also tell of whole runs and of failures. They have no colour, and markup or mentions in a template stay plain text.");
 }
 
 /// Names all that is left. It must come last.
@@ -286,26 +191,15 @@ fn others(kured: &Kured, flags: &Flags, values: &mut Values) {
     if flags.text("prefer-no-schedule-taint").is_some() {
         values.differ("--prefer-no-schedule-taint: the taint is drainplan.dev/pending. Remove kured's taint from nodes that still have it.");
     }
-    values.differ("The metric kured_reboot_required ends. monitoring.podMonitor and monitoring.alerts bring metrics and alerts about overdue nodes.");
-    if flags.variables.keys().any(|name| name.eq_ignore_ascii_case("HTTPS_PROXY")) {
-        values.lose(
-            "HTTPS_PROXY may contain a secret, so it is not printed. Set proxy.url or proxy.secret yourself.",
-        );
-    }
-    for container in kured
-        .pod
-        .containers
-        .iter()
-        .chain(kured.pod.init_containers.iter().flatten())
-        .filter(|it| it.name != kured.container.name)
+    let lock = flags.text("lock-annotation").unwrap_or("weave.works/kured-node-lock");
+    if kured
+        .metadata
+        .annotations
+        .as_ref()
+        .and_then(|all| all.get(lock))
+        .is_some_and(|it| it.contains("\"manual\""))
     {
-        values.lose(format!("The container {} ends with kured's pod.", container.name));
-    }
-    for (store, _) in kured.whole_stores().filter(|(store, _)| !kured.stores.contains_key(store)) {
-        values.lose(format!(
-            "envFrom: {} could not be read, so its KURED_ variables are missing here.",
-            store.name
-        ));
+        values.lose("Somebody has paused kured with its lock. To keep that pause, run kubectl drainplan stop drainplan-reboot before you remove kured.");
     }
     for flag in flags.hidden() {
         values.lose(format!("--{flag} comes from a Secret or could not be read, so its default is used. Correct the values yourself."));

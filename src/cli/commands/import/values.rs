@@ -16,9 +16,14 @@ pub struct Values {
     pub lost: Vec<String>,
     pub differs: Vec<String>,
     pub deletes_data: Vec<String>,
+    /// The defaults of drainplan that can hold a reboot which kured would do.
+    pub holds: Vec<String>,
     /// Where the URL of the chat is, if the values use one.
     #[serde(skip)]
     pub chat: Option<Origin>,
+    /// What has to stay when kured is removed.
+    #[serde(skip)]
+    pub keep: Option<String>,
 }
 
 impl Values {
@@ -46,13 +51,22 @@ impl Values {
         self.differs.push(note.into());
     }
 
-    /// Returns the file for Helm.
-    pub fn text(&self, source: &str) -> anyhow::Result<String> {
+    pub fn hold(&mut self, note: impl Into<String>) {
+        self.holds.push(note.into());
+    }
+
+    pub fn yaml(&self) -> anyhow::Result<String> {
+        Ok(serde_saphyr::to_string(&self.chart)?)
+    }
+
+    /// Returns the comments at the top of the file.
+    pub fn comments(&self, source: &str) -> String {
         let mut text =
             format!("# Values for the chart drainplan, from DaemonSet {}.\n", visible_line(source));
         for (heading, notes) in [
             ("Lost", &self.lost),
             ("Deletes data, as kured does", &self.deletes_data),
+            ("Can hold a reboot that kured would do", &self.holds),
             ("Differs", &self.differs),
         ] {
             if !notes.is_empty() {
@@ -62,7 +76,7 @@ impl Values {
                 text.extend(["# - ", &lines_of(note, 110).join("\n#   "), "\n"]);
             }
         }
-        Ok(text + &serde_saphyr::to_string(&self.chart)?)
+        text
     }
 }
 

@@ -9,13 +9,15 @@ use anyhow::{Context as _, Result, ensure};
 use jiff::tz::TimeZoneDatabase;
 use serde_json::json;
 
+use super::find::Kured;
 use super::flags::{Flags, invalid};
 use super::values::{Values, duration};
 
 const DAYS: [&str; 7] = ["SUNDAY", "MONDAY", "TUESDAY", "WEDNESDAY", "THURSDAY", "FRIDAY", "SATURDAY"];
 const DAY: i64 = 24 * 60;
+pub const LOCAL_TIME: &str = "/etc/localtime";
 
-pub fn translate(flags: &Flags, values: &mut Values) -> Result<()> {
+pub fn translate(kured: &Kured, flags: &Flags, local: Option<&str>, values: &mut Values) -> Result<()> {
     let days = flags
         .list("reboot-days")
         .into_iter()
@@ -29,16 +31,18 @@ pub fn translate(flags: &Flags, values: &mut Values) -> Result<()> {
     let (first, last) = (time("start-time", "0:00")?, time("end-time", "23:59:59")?);
     // A schedule has whole minutes.
     let (start, end) = ((first + 59) / 60, (last + 1) / 60);
-    let zone = match flags.text("time-zone") {
-        Some("Local") => {
-            flags.variables.get("TZ").filter(|it| !it.is_secret).and_then(|it| it.text.as_deref())
-        }
-        named => named,
-    };
+    let zone = flags.text("time-zone");
     if is_daily && (start, end) == (0, DAY) {
+        values
+            .differ("As under kured, nodes are rebooted at any time. reboot.plan.spec.windows limits that.");
         return Ok(());
     }
-    let zone = zone.unwrap_or("UTC");
+    let zone = match zone {
+        Some("Local") => local.or_else(|| local_zone(kured, flags)).context(
+            "kured has --time-zone=Local, and the time zone of its machines is unknown here. Name it, as in --time-zone Europe/Berlin",
+        )?,
+        named => named.unwrap_or("UTC"),
+    };
     ensure!(TimeZoneDatabase::bundled().get(zone).is_ok(), invalid("time-zone", zone));
     let mut spans = match (first > last, is_daily) {
         (false, _) => vec![(start, end)],
@@ -61,6 +65,20 @@ pub fn translate(flags: &Flags, values: &mut Values) -> Result<()> {
     };
     values.plan("windows", spans.into_iter().map(window).collect::<Vec<_>>());
     Ok(())
+}
+
+/// Returns the time zone of kured's container, if its pod shows it. The image has UTC.
+fn local_zone<'k>(kured: &'k Kured, flags: &'k Flags) -> Option<&'k str> {
+    let path = if let Some(variable) = flags.variables.get("TZ") {
+        variable.text.as_deref().filter(|_| !variable.is_secret)?.trim_start_matches(':')
+    } else {
+        let mut mounts = kured.container.volume_mounts.iter().flatten();
+        let Some(mount) = mounts.find(|mount| mount.mount_path == LOCAL_TIME) else { return Some("UTC") };
+        let volume = kured.pod.volumes.iter().flatten().find(|volume| volume.name == mount.name)?;
+        &volume.host_path.as_ref()?.path
+    };
+    let name = path.rsplit("/zoneinfo/").next()?;
+    TimeZoneDatabase::bundled().get(name).is_ok().then_some(name)
 }
 
 /// Reads `6`, `sa`, `sat` or `Saturday`.
