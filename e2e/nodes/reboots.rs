@@ -68,21 +68,36 @@ async fn are_unready(cluster: &Cluster, nodes: &[&str]) -> Result<()> {
     found.await
 }
 
-/// Pastes each command that `import kured` prints. Until kured is removed, the plan warns and reboots nothing.
+/// Pastes each command that `import kured` prints. Until kured is removed, `status` has an error, and the plan reboots nothing.
 async fn follow_the_printed_steps(cluster: &Cluster) -> Result<()> {
     let to_file = format!("2>&1 > {STATE}/tmp/from-kured.yaml");
     let steps = cluster.follow(GUIDE, "Coming from kured", &[("> from-kured.yaml", &to_file)]).await?;
-    let warnings = "kubectl get drainplan drainplan-reboot --output 'jsonpath={.status.warnings[*].reason}'";
-    let warns =
-        |test| format!("until [[ $({warnings}) {test} *KuredRuns* ]]; do ((SECONDS < 120)); sleep 1; done");
+    std::fs::write(
+        format!("{STATE}/tmp/webhook-url.txt"),
+        "generic://10.200.0.1:8099/hook?disabletls=yes\n",
+    )?;
+    let ready = r#"kubectl get drainplan drainplan-reboot --output 'jsonpath={.status.conditions[?(@.type=="Ready")].reason}'"#;
+    let waits =
+        |test| format!("until [[ $({ready}) {test} KuredRuns ]]; do ((SECONDS < 120)); sleep 1; done");
+    let mut kured_runs = true;
     for command in steps.lines().filter_map(|line| line.strip_prefix("     ")) {
-        if command.starts_with("kubectl delete") {
-            cluster.sh(&warns("==")).await?;
-            ensure_reboots([0, 0, 0])?;
+        let pasted = format!("cd {STATE}/tmp; {}", command.replace(PUBLISHED_CHART, CHART));
+        if command.starts_with("kubectl drainplan status") {
+            cluster.sh(&waits(if kured_runs { "==" } else { "!=" })).await?;
+            let said = cluster.sh(&format!("{pasted} || echo exit code $?")).await?;
+            ensure!(
+                said.contains("exit code 3") == kured_runs && said.contains("kured") == kured_runs,
+                "{said}"
+            );
+            continue;
         }
-        cluster.sh(&format!("cd {STATE}/tmp; {}", command.replace(PUBLISHED_CHART, CHART))).await?;
+        if command.starts_with("kubectl delete") {
+            ensure_reboots([0, 0, 0])?;
+            kured_runs = false;
+        }
+        cluster.sh(&pasted).await?;
     }
-    cluster.sh(&warns("!=")).await.map(drop)
+    Ok(())
 }
 
 pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
@@ -110,7 +125,10 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     let told: Vec<String> = received.try_iter().collect();
     let of_n3: Vec<&String> =
         told.iter().filter(|text| text.contains("n3") && !text.starts_with("DrainPlan")).collect();
-    ensure!(of_n3 == ["⏳ node n3", "Rebooting node n3", "Node n3 is back from its reboot"], "{told:#?}");
+    ensure!(
+        of_n3 == ["⏳ node n3", "Rebooting node n3", "Node n3 rebooted & uncordoned successfully!"],
+        "{told:#?}"
+    );
 
     // Each state has the label, the cordon, and whether the node has rebooted.
     let all = [

@@ -240,7 +240,7 @@ spec:
       containers:
       - name: kured
         image: busybox:1.37
-        command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait', kured]
+        command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait', /usr/bin/kured]
         args:
         - --reboot-sentinel=/sentinel/reboot-required
         - --reboot-command=restart-this-node
