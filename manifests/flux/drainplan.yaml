@@ -17,8 +17,12 @@ spec:
   - {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, name: drainplan, namespace: drainplan-system}
   - {apiVersion: apps/v1, kind: Deployment, name: drainplan-controller, namespace: drainplan-system}
   - {apiVersion: drainplan.dev/v1alpha1, kind: DrainPlan, name: drainplan-reboot}
-  # Flux applies no commit while it waits for a check, so a plan that works counts as healthy.
+  # Flux applies no commit while it waits for a check. So values that Helm refuses fail at once, and a plan that works counts as healthy.
   healthCheckExprs:
+  - apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    failed: status.conditions.exists(c, c.type == 'Released' && c.status == 'False')
+    current: status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
   - apiVersion: drainplan.dev/v1alpha1
     kind: DrainPlan
     inProgress: "!has(status.observedGeneration) || status.observedGeneration != metadata.generation"
