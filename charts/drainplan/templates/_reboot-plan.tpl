@@ -60,6 +60,17 @@ spec:
 {{- end }}
 {{- end }}
 
+{{- /* Fails for a freeze that ends before it begins, as one over New Year with the same year twice does. */}}
+{{- define "drainplan.checkExclusions" }}
+{{- range (.Values.reboot.plan.spec | default dict).exclusions }}
+{{- $start := printf "%v%s" .start (ternary "T00:00:00Z" "" (eq (len (toString .start)) 10)) | toDate "2006-01-02T15:04:05Z07:00" }}
+{{- $end := printf "%v%s" .end (ternary "T23:59:59Z" "" (eq (len (toString .end)) 10)) | toDate "2006-01-02T15:04:05Z07:00" }}
+{{- if and (not $end.IsZero) (not ($start.Before $end)) }}
+{{- fail (printf "reboot.plan.spec.exclusions: the end %v must be after the start %v" .end .start) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- /* Lets the pod of the Job apply the plan, with the image and on the nodes of the controller. Takes (list $ pod). */}}
 {{- define "drainplan.configurePlanJob" }}
 {{- $root := index . 0 }}

@@ -16,6 +16,7 @@ delete a plan of an earlier chart, if that plan left the release.
 {{- fail "reboot.plan.enabled needs components.reboot" }}
 {{- end }}
 {{- include "drainplan.checkTimeZones" $ }}
+{{- include "drainplan.checkExclusions" $ }}
 {{- $seesCluster := lookup "v1" "Namespace" "" "kube-system" }}
 {{- if $seesCluster }}
 {{- include "drainplan.manifest" (list $ "reboot-plan-job.yaml") }}
