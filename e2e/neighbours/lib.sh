@@ -121,7 +121,8 @@ leave() {
     if [[ ${KEEP:-} ]]; then
         say "the cluster stays until you press Ctrl-C: nsenter -t $$ -U -n --preserve-credentials env KUBECONFIG=$KUBECONFIG PATH=$WORK/bin:\$PATH bash"
         trap : INT TERM
-        sleep infinity
+        sleep infinity &
+        wait $! || kill $! 2>/dev/null || true
     fi
     if ((code)); then
         kubectl get --request-timeout 20s -A -o yaml drainplans,nodes,pods,pdb,events >"$WORK/logs/objects.yaml" 2>&1
