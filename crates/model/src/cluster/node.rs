@@ -97,6 +97,9 @@ pub struct Cordon {
     pub since: Option<Timestamp>,
 }
 
+/// The field manager of kured's cordons. The API server takes it from the name of the program.
+pub(super) const KURED: &str = "kured";
+
 impl Cordon {
     /// Adds a manager of `spec.unschedulable`.
     #[must_use]
@@ -104,7 +107,7 @@ impl Cordon {
         match manager {
             names::FIELD_MANAGER => Self { ours: true, ..self },
             names::COMMAND_FIELD_MANAGER => Self { command: true, ..self },
-            super::peers::KURED => Self { foreign: true, kured: true, ..self },
+            KURED => Self { foreign: true, kured: true, ..self },
             _ => Self { foreign: true, ..self },
         }
     }

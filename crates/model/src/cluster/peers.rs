@@ -1,9 +1,8 @@
 //! What shows that another program reboots or upgrades machines: kured, and system-upgrade-controller.
 
+use super::node::KURED;
 use super::pod::Pod;
 
-/// The field manager of kured's cordons. The API server takes it from the name of the program.
-pub(super) const KURED: &str = "kured";
 /// system-upgrade-controller gives this label to the pods of its Jobs, and its own pod has it too.
 const UPGRADE_CONTROLLER: &str = "upgrade.cattle.io/controller";
 
