@@ -569,7 +569,7 @@
     PDB shop/web (minAvailable 50% of 2 = 1) allows no eviction now: expected 2, healthy 1, desired 1. StatefulSet
     web is scaling down from 3 to 2 pods, one by one, and waits for web-1 on node-a (CrashLoopBackOff, 3 restarts, not
     Ready since ‹2026-12-01T10:00:00Z›).
-  remedy: repair web-1 on node-a
+  remedy: "repair web-1 on node-a: kubectl describe pod/web-1 -n shop"
   kind: Other
   case: 139
 
@@ -617,7 +617,7 @@
     PDB shop/db (maxUnavailable 2 of 3) allows no eviction now: expected 3, healthy 1, desired 1. StatefulSet db has
     2 of 3 pods, and has created none since at least ‹2026-12-01T10:00:00Z›. A StatefulSet creates its pods in order,
     and waits for db-0 on node-b (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T09:59:30Z›).
-  remedy: repair db-0 on node-b
+  remedy: "repair db-0 on node-b: kubectl describe pod/db-0 -n shop"
   kind: Other
   case: 204
   explain: otherwise
@@ -665,7 +665,9 @@
     PDB shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 1, desired 2. Unready:
     web-‹6c9d7f8b54-x2k1p› on node-a (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T10:00:00Z›) and
     web-‹6c9d7f8b54-z7m4q› on node-a (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T10:00:01Z›).
-  remedy: repair web-‹6c9d7f8b54-x2k1p› on node-a and web-‹6c9d7f8b54-z7m4q› on node-a
+  remedy: >-
+    repair web-‹6c9d7f8b54-x2k1p› on node-a and web-‹6c9d7f8b54-z7m4q› on node-a: kubectl describe
+    pod/web-‹6c9d7f8b54-x2k1p› -n shop
   kind: Other
   case: 8
 
@@ -679,7 +681,7 @@
     eviction of unready pods only while healthy ≥ desired > 0 (unhealthyPodEvictionPolicy: IfHealthyBudget).
   remedy: >-
     repair web-‹6c9d7f8b54-z7m4q› on node-a and web-‹6c9d7f8b54-x2k1p› on node-a, or set unhealthyPodEvictionPolicy:
-    AlwaysAllow in PDB shop/web
+    AlwaysAllow in PDB shop/web: kubectl describe pod/web-‹6c9d7f8b54-z7m4q› -n shop
   kind: Other
   case: 8
 
@@ -832,7 +834,7 @@
     web-‹6c9d7f8b54-x2k1p› on node-spare (CrashLoopBackOff, 3 restarts, not Ready since
     ‹2026-12-01T10:02:00Z›).
   remedy: >-
-    repair web-‹6c9d7f8b54-x2k1p› on node-spare
+    repair web-‹6c9d7f8b54-x2k1p› on node-spare: kubectl describe pod/web-‹6c9d7f8b54-x2k1p› -n shop
   kind: Other
   case: 351
   explain: otherwise

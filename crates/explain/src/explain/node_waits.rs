@@ -321,7 +321,8 @@ pub fn awaits_replacement(cluster: &Cluster, pod: &Pod, replacement: &Pod, is_st
         (
             Outlook::MayClear,
             unready::with_problem(cluster, replacement),
-            Remedy::other(unready::repair(cluster, &[replacement])),
+            Remedy::other(unready::repair(cluster, &[replacement]))
+                .by(unready::describe_first(cluster, &[replacement])),
         )
     };
     let message = compose!(

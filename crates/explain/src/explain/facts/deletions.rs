@@ -63,12 +63,12 @@ pub fn delay<'a>(snapshot: &Snapshot<'a>, pod: &'a Pod) -> Option<Delay<'a>> {
     }
 }
 
-/// Whether the containers have ended, and finalizers keep the object. Kubernetes gets as much time for its own finalizer as a kubelet gets.
+/// Whether the containers have ended, and finalizers keep the object. Their controllers get as much time as a kubelet gets.
 pub fn is_held_by_finalizers(snapshot: &Snapshot<'_>, pod: &Pod) -> bool {
     let Some(deletion) = pod.deletion else { return false };
     deletion.grace_seconds == 0
         && !pod.finalizers.is_empty()
-        && (pod.has_foreign_finalizer() || snapshot.clock.has_come(overdue_at(deletion, snapshot.thresholds)))
+        && snapshot.clock.has_come(overdue_at(deletion, snapshot.thresholds))
 }
 
 /// Returns when a terminating pod is overdue.

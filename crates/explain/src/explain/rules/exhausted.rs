@@ -47,7 +47,8 @@ pub fn budget_unhealthy(case: &Case<'_, '_>) -> Option<Explanation> {
         let name = messages::budget(details.budget);
         remedy = format!("{remedy}, or set unhealthyPodEvictionPolicy: AlwaysAllow in PDB {name}");
     }
-    Some(Explanation { outlook: Outlook::MayClear, message, remedy: Remedy::other(remedy) })
+    let remedy = Remedy::other(remedy).by(unready::describe_first(cluster, &broken));
+    Some(Explanation { outlook: Outlook::MayClear, message, remedy })
 }
 
 /// The budget allows no eviction now, and recovers with time.

@@ -31,7 +31,8 @@ pub fn owner_scaling_down(case: &Case<'_, '_>) -> Option<Explanation> {
                 "{message}, one by one, and waits for {}.",
                 Message::list(&awaited, |pod| with_problem(case, pod))
             ),
-            remedy: Remedy::other(help(case, &awaited)),
+            remedy: Remedy::other(help(case, &awaited))
+                .by(unready::describe_first(case.snapshot.cluster, &awaited)),
         },
         Some(since) => Explanation {
             outlook: Outlook::MayClear,
@@ -161,7 +162,10 @@ fn none_created(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
     } else {
         let pods = Message::list(&awaited, |pod| with_problem(case, pod));
         let more = compose!(" A StatefulSet creates its pods in order, and waits for {}.", pods);
-        (more, Remedy::other(help(case, &awaited)))
+        (
+            more,
+            Remedy::other(help(case, &awaited)).by(unready::describe_first(case.snapshot.cluster, &awaited)),
+        )
     };
     let message = compose!("{} {}.{}", budget_numbers::sentence(case, details), shortages, more);
     Some(Explanation { outlook: Outlook::MayClear, message, remedy })

@@ -64,8 +64,12 @@ fn overlapping_budgets_explain_an_outdated_status() {
     assert_eq!(world.reason("web-1"), Some(Reason::MultipleBudgets));
     let wait = world.judge("web-0").wait.expect("it waits");
     assert_eq!(wait.reason, Reason::BudgetStale);
-    assert!(wait.message.contains("selects 1 pod that shop/tier selects too"), "{}", wait.message);
-    assert!(!wait.message.contains("down"), "{}", wait.message);
+    assert!(
+        wait.message.to_string().contains("selects 1 pod that shop/tier selects too"),
+        "{}",
+        wait.message
+    );
+    assert!(!wait.message.to_string().contains("down"), "{}", wait.message);
     assert_eq!(wait.remedy, "delete one of shop/web and shop/tier, or narrow its selector");
 }
 
@@ -99,7 +103,7 @@ fn a_stateful_set_creates_its_pods_in_order() {
         "PDB shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 1, desired 2. \
          StatefulSet web has 2 of 3 pods, and has created none since at least 2026-12-01T09:59:30Z. A StatefulSet \
          creates its pods in order, and waits for web-0 on node-a (CrashLoopBackOff, 5 restarts).",
-        "repair web-0 on node-a",
+        "repair web-0 on node-a: kubectl describe pod/web-0 -n shop",
     );
     // Pods behind the missing one do not matter, and with podManagementPolicy Parallel none does.
     let events = "check that kube-controller-manager runs, and read the events of StatefulSet web";
@@ -112,7 +116,7 @@ fn a_stateful_set_creates_its_pods_in_order() {
     world.cluster.apply_workload(Workload { ordinals, ..set });
     let wait = world.budget("web", "maxUnavailable: 1").seen_for(30, "web-1").judge("web-1").wait;
     let wait = wait.expect("it waits");
-    assert!(wait.message.ends_with("and has created none since at least 2026-12-01T09:59:30Z."));
+    assert!(wait.message.to_string().ends_with("and has created none since at least 2026-12-01T09:59:30Z."));
     assert_eq!(wait.remedy, events);
     // A pod is created again once the old one of its name is gone.
     let going =

@@ -12,7 +12,7 @@ fn crashing_pods_exhaust_a_budget() {
         Outlook::MayClear,
         "PDB shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 2, desired 2. Unready: \
          web-2 on node-a (CrashLoopBackOff, 5 restarts).",
-        "repair web-2 on node-a",
+        "repair web-2 on node-a: kubectl describe pod/web-2 -n shop",
     );
 }
 
@@ -29,7 +29,7 @@ fn an_unhealthy_budget_blocks_its_unready_pods() {
          and the PDB allows the eviction of unready pods only while healthy ≥ desired > 0 \
          (unhealthyPodEvictionPolicy: IfHealthyBudget).",
         "repair web-0 on node-a and web-1 on node-a, or set unhealthyPodEvictionPolicy: \
-         AlwaysAllow in PDB shop/web",
+         AlwaysAllow in PDB shop/web: kubectl describe pod/web-0 -n shop",
     );
     world.change_budget(|budget| budget.unhealthy_policy = UnhealthyPolicy::AlwaysAllow).goes("web-0");
 }
@@ -45,7 +45,7 @@ fn unready_pods_use_the_allowance_when_none_is_desired() {
          is unready itself (CrashLoopBackOff, 5 restarts), and the PDB allows the eviction of unready pods only \
          while healthy ≥ desired > 0 (unhealthyPodEvictionPolicy: IfHealthyBudget).",
         "repair web-0 on node-a, or set unhealthyPodEvictionPolicy: AlwaysAllow in PDB \
-         shop/web",
+         shop/web: kubectl describe pod/web-0 -n shop",
     );
 }
 
@@ -80,7 +80,7 @@ fn an_unready_pod_is_not_the_reason_when_replacements_suffice() {
         "PDB shop/web (maxUnavailable 3 of 10) allows no eviction now: expected 10, healthy 5, desired 7. \
          Unready: web-7 on node-a (CrashLoopBackOff, 5 restarts), web-8 on node-a (CrashLoopBackOff, 5 restarts) and \
          web-9 on node-a (CrashLoopBackOff, 5 restarts).",
-        "repair web-7 on node-a, web-8 on node-a and web-9 on node-a",
+        "repair web-7 on node-a, web-8 on node-a and web-9 on node-a: kubectl describe pod/web-7 -n shop",
     );
 }
 
@@ -102,7 +102,7 @@ fn a_young_pod_on_a_node_that_is_not_ready_is_not_starting() {
         Outlook::MayClear,
         "PDB shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Unready: \
          web-1 on node-b (its node is not Ready).",
-        "bring node-b back",
+        "bring node-b back: kubectl describe node node-b",
     );
 }
 
@@ -468,5 +468,5 @@ fn a_new_pod_counts_as_evicted_like_its_predecessor() {
     assert_eq!((wait.reason, wait.outlook), (Reason::BudgetExhausted, Outlook::WillClear));
     let said = "web-0 on node-a (Ready, but counted as evicted until 2026-12-01T10:01:30Z, because the previous pod \
                 of that name was)";
-    assert!(wait.message.contains(said), "{}", wait.message);
+    assert!(wait.message.to_string().contains(said), "{}", wait.message);
 }

@@ -109,7 +109,11 @@ fn a_silent_kubelet_blocks_the_replacement_of_a_stateful_sets_pod() {
     let world = terminating("Unknown", true, ago(-20)).budget("web", "maxUnavailable: 1");
     let wait = world.judge("web-1").wait.unwrap();
     assert_eq!((wait.reason, wait.outlook), (Reason::BudgetExhausted, Outlook::WillClear));
-    assert!(wait.message.contains("(terminating, deleted by pod garbage collection)"), "{}", wait.message);
+    assert!(
+        wait.message.to_string().contains("(terminating, deleted by pod garbage collection)"),
+        "{}",
+        wait.message
+    );
     // With maxUnavailable 2 the budget still allows an eviction.
     let world = terminating("Unknown", false, ago(-20)).budget("web", "maxUnavailable: 2");
     assert_eq!(world.judge("web-1").wait, None);
@@ -125,7 +129,7 @@ fn an_unready_pod_of_a_deleted_node_is_explained() {
     let wait = world.budget("web", "maxUnavailable: 1").judge("web-1").wait.unwrap();
     assert_eq!(wait.reason, Reason::BudgetUnhealthy);
     let told = "web-0 on node-a (its node is gone, so pod garbage collection deletes it)";
-    assert!(wait.message.contains(told), "{}", wait.message);
+    assert!(wait.message.to_string().contains(told), "{}", wait.message);
 }
 
 fn budgeted(world: World) -> World {
@@ -185,5 +189,5 @@ fn an_overdue_pod_of_a_deployment_only_takes_time() {
     let wait = world.judge("web-7d-1").wait.expect("it waits");
     assert_eq!((wait.reason, wait.outlook), (Reason::BudgetExhausted, Outlook::WillClear));
     let said = "web-7d-0 on node-a (terminating, overdue since 2026-12-01T09:50:30Z)";
-    assert!(wait.message.contains(said), "{}", wait.message);
+    assert!(wait.message.to_string().contains(said), "{}", wait.message);
 }

@@ -221,7 +221,7 @@ impl World {
     #[track_caller]
     fn waits(&self, pod: &str, reason: Reason, outlook: Outlook, message: &str, remedy: &str) {
         let wait = self.judge(pod).wait.expect("the pod waits");
-        assert_eq!(wait.message.text(), message);
+        assert_eq!(wait.message.to_string(), message);
         assert_eq!(wait.next_step().to_string(), remedy);
         assert_eq!((wait.reason, wait.outlook), (reason, outlook));
     }

@@ -336,7 +336,7 @@ fn a_budget_that_selects_some_pods_of_an_owner_says_so() {
     let world = world.stateful_set("db", 1).budget("web", "maxUnavailable: 1");
     let wait = world.judge("web-7d-0").wait.expect("it waits");
     assert_eq!(
-        wait.message,
+        wait.message.to_string(),
         "PDB shop/web (maxUnavailable 1 of 4) can never allow an eviction: it requires 3 healthy pods, and Deployment web \
          (3 replicas, of which the PDB selects 1) and StatefulSet db (1 replica) can have 2 at most."
     );

@@ -136,7 +136,7 @@ fn an_operator_moves_the_role_that_a_budget_selects() {
         .wait
         .expect("it waits");
     assert!(
-        wait.reason == Reason::AwaitingOperator && wait.message.contains("only one instance"),
+        wait.reason == Reason::AwaitingOperator && wait.message.to_string().contains("only one instance"),
         "{wait:?}"
     );
 }
@@ -190,7 +190,7 @@ fn an_uncomputable_budget_of_an_operator_says_why() {
         "PDB shop/web (minAvailable 1 of 1) allows no eviction, because the disruption controller cannot compute it: \
          “{sync_failed}”. The operator of Cluster db probably moves this pod itself"
     );
-    assert!(wait.message.starts_with(&why), "{}", wait.message);
+    assert!(wait.message.to_string().starts_with(&why), "{}", wait.message);
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn the_answer_of_an_operator_is_quoted() {
     });
     let wait = world.judge("db-0").wait.expect("it waits");
     assert_eq!(wait.reason, Reason::AwaitingOperator);
-    assert!(wait.message.ends_with(&format!("Its answer: “{words}”.")), "{}", wait.message);
+    assert!(wait.message.to_string().ends_with(&format!("Its answer: “{words}”.")), "{}", wait.message);
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn a_blocked_pod_that_may_finish_may_clear() {
     ] {
         let wait = world.judge("web-7d-0").wait.expect("it waits");
         assert_eq!((wait.reason, wait.outlook), (reason, Outlook::MayClear));
-        assert!(wait.message.ends_with(" It may finish by itself."), "{}", wait.message);
+        assert!(wait.message.to_string().ends_with(" It may finish by itself."), "{}", wait.message);
         let other = world.judge("web-7d-1").wait.expect("it waits");
         assert_eq!((other.reason, other.outlook), (reason, Outlook::NeverClears));
     }
@@ -252,7 +252,7 @@ fn a_blocked_pod_beyond_the_scale_may_clear() {
     assert_eq!((wait.reason, wait.outlook), (Reason::BudgetNeverAllows, Outlook::MayClear));
     let said = "ReplicaSet web-7d of Deployment web is scaling down from 3 to 2 pods, so its controller may delete \
                 this pod.";
-    assert!(wait.message.ends_with(said), "{}", wait.message);
+    assert!(wait.message.to_string().ends_with(said), "{}", wait.message);
     let set = scaled(WorkloadKind::StatefulSet, "web", 2);
     let outlook = |pod: &str| set.judge(pod).wait.map(|wait| wait.outlook);
     // A StatefulSet deletes the pods with the highest ordinals.

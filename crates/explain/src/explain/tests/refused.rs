@@ -134,7 +134,7 @@ fn a_missing_permission_comes_before_budgets_and_after_terminating() {
     world.memory().permissions.record(Some("shop".into()), denied(), NOW);
     let wait = world.judge("web-0").wait.expect("it waits");
     assert_eq!(wait.reason, Reason::Forbidden);
-    assert!(wait.message.contains("SelfSubjectAccessReview: “no opinion”"), "{}", wait.message);
+    assert!(wait.message.to_string().contains("SelfSubjectAccessReview: “no opinion”"), "{}", wait.message);
     let going =
         |pod: &mut Pod| pod.deletion = Some(Deletion { at: ago(-20), grace_seconds: 30, cut_short: true });
     let world = world.change("web-0", going);
@@ -217,6 +217,6 @@ fn a_budget_comes_before_an_earlier_refusal() {
 #[test]
 fn long_quotations_are_cut() {
     let wait = answered(500, "", &"é ".repeat(5000), &[]).judge("web-0").wait.expect("it waits");
-    assert!(wait.message.chars().count() <= 600, "{}", wait.message.chars().count());
-    assert!(wait.message.ends_with("…”."));
+    assert!(wait.message.to_string().chars().count() <= 600, "{}", wait.message.to_string().chars().count());
+    assert!(wait.message.to_string().ends_with("…”."));
 }

@@ -99,7 +99,7 @@ fn scaling_down_will_clear() {
         "PDB shop/web (minAvailable 50% of 2 = 1) allows no eviction now: expected 2, healthy 1, desired 1. \
          StatefulSet web is scaling down from 3 to 2 pods, one by one, and waits for web-1 on node-a \
          (CrashLoopBackOff, 5 restarts).",
-        "repair web-1 on node-a",
+        "repair web-1 on node-a: kubectl describe pod/web-1 -n shop",
     );
     // With podManagementPolicy Parallel the other pods do not matter.
     let ordinals = Ordinals { parallel: true, ..Ordinals::default() };
@@ -227,7 +227,7 @@ fn a_stateful_set_does_not_scale_down_past_a_finished_pod() {
     let wait = world.budget("web", "minAvailable: 50%").judge("web-0").wait.expect("it waits");
     assert_eq!((wait.reason, wait.outlook), (Reason::OwnerScalingDown, Outlook::MayClear));
     assert!(
-        wait.message.ends_with("one by one, and waits for web-3 on node-a (finished)."),
+        wait.message.to_string().ends_with("one by one, and waits for web-3 on node-a (finished)."),
         "{}",
         wait.message
     );
@@ -244,7 +244,7 @@ fn a_stateful_set_creates_no_pod_behind_a_broken_one() {
     let three = || World::new().stateful_set("web", 3);
     let gone = |grace_seconds| Deletion { at: ago(-20), grace_seconds, cut_short: true };
     let held = |pod: &mut Pod| {
-        (pod.deletion, pod.ready) = (Some(gone(0)), false);
+        (pod.deletion, pod.ready) = (Some(Deletion { at: ago(30), ..gone(0) }), false);
         pod.finalizers = ["example.com/hold"].map(Text::from).into();
     };
     assert_eq!(said(three().change("web-0", held)), (Reason::BudgetExhausted, Outlook::MayClear));

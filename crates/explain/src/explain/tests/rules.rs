@@ -42,7 +42,7 @@ fn the_cluster_api_label_decides_when_no_rule_matches() {
     assert_eq!(world.judge("web-0").treatment, Treatment::Ignore);
     let wait = world.judge("web-1").wait.unwrap();
     assert_eq!((wait.reason, wait.outlook), (Reason::AwaitingCompletion, Outlook::NeverClears));
-    assert!(wait.message.contains("restarts its containers"), "{}", wait.message);
+    assert!(wait.message.to_string().contains("restarts its containers"), "{}", wait.message);
     world = world.change("web-1", |pod| pod.restart_policy = RestartPolicy::OnFailure);
     assert_eq!(world.judge("web-1").wait.unwrap().outlook, Outlook::MayClear);
     world.policy = serde_json::from_value(json!({"rules": [{"action": "Evict"}]})).unwrap();
@@ -86,7 +86,7 @@ fn a_temporary_protection_ends() {
     let judgement = world.judge("web-0");
     let wait = judgement.wait.unwrap();
     assert_eq!((wait.reason, wait.outlook), (Reason::Protected, Outlook::WillClear));
-    assert!(wait.message.contains("until 2026-12-01T10:50:00Z"), "{}", wait.message);
+    assert!(wait.message.to_string().contains("until 2026-12-01T10:50:00Z"), "{}", wait.message);
     assert_eq!(judgement.changes_at, Some(NOW + SignedDuration::from_mins(50)));
     hour(Some(3600)).goes("web-0");
     assert_eq!(hour(None).judge("web-0").wait.unwrap().outlook, Outlook::MayClear, "it has not started");
@@ -105,7 +105,7 @@ fn pods_without_a_budget_are_evicted_one_at_a_time() {
     for part in
         ["StatefulSet web", "waits for web-1 on node-a to be Ready", "until 2026-12-01T10:00:40Z", "1m"]
     {
-        assert!(wait.message.contains(part), "{}", wait.message);
+        assert!(wait.message.to_string().contains(part), "{}", wait.message);
     }
     assert_eq!(judgement.changes_at, Some(NOW + SignedDuration::from_secs(40)));
     world.goes("web-1");
@@ -134,7 +134,7 @@ fn a_pod_that_would_return_to_its_node_is_blocked() {
     let world = World::new().stateful_set("web", 2).change("web-0", tolerates);
     let wait = world.judge("web-0").wait.unwrap();
     assert_eq!((wait.reason, wait.outlook), (Reason::ReturnsToNode, Outlook::NeverClears));
-    assert!(wait.message.contains("return to node-a"), "{}", wait.message);
+    assert!(wait.message.to_string().contains("return to node-a"), "{}", wait.message);
     assert!(wait.remedy.contains("StatefulSet web"), "{}", wait.remedy);
     // Another node admits the pod, or the pod does not tolerate the cordon.
     let anywhere = |pod: &mut Pod| {

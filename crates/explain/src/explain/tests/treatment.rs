@@ -164,15 +164,16 @@ fn a_terminating_pod_is_not_refused() {
 /// Kubelets give terminating pods a final phase when their containers have ended. The objects are deleted later, or never.
 #[test]
 fn a_terminating_pod_counts_until_it_is_gone() {
-    let held = |cut_short| {
+    let held = |seconds, cut_short| {
         let world = World::new().stateful_set("web", 2).change("web-0", |pod| {
             (pod.phase, pod.ready) = (PodPhase::Failed, false);
-            pod.deletion = Some(Deletion { at: ago(20), grace_seconds: 0, cut_short });
+            pod.deletion = Some(Deletion { at: ago(seconds), grace_seconds: 0, cut_short });
             pod.finalizers = ["example.com/hold"].map(Text::from).into();
         });
         let judgement = world.judge("web-0");
         (judgement.treatment, judgement.wait.map(|wait| wait.reason))
     };
-    assert_eq!(held(true), (Treatment::Evict, Some(Reason::FinalizerHolds)));
-    assert_eq!(held(false), (Treatment::Ignore, None), "it had finished before");
+    assert_eq!(held(29, true), (Treatment::Evict, Some(Reason::Terminating)));
+    assert_eq!(held(30, true), (Treatment::Evict, Some(Reason::FinalizerHolds)));
+    assert_eq!(held(30, false), (Treatment::Ignore, None), "it had finished before");
 }
