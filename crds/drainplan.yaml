@@ -13,7 +13,7 @@ spec:
   scope: Cluster
   versions:
   - additionalPrinterColumns:
-    - jsonPath: .status.phase
+    - jsonPath: .status['columns.phase','phase']
       name: Phase
       type: string
     - description: Number of nodes that are done, and number of all nodes of the plan
@@ -32,8 +32,8 @@ spec:
       jsonPath: .status.expectedEnd
       name: ETA
       type: string
-    - description: Why the next node does not start
-      jsonPath: .status.waitingFor.reason
+    - description: Why the next node does not start, or when its window opens
+      jsonPath: .status['columns.nextNode','waitingFor.reason']
       name: Next Node
       type: string
     - jsonPath: .metadata.creationTimestamp
@@ -1525,6 +1525,16 @@ spec:
                 description: "Internal: when the previous node was uncordoned. Earlier results of checks do not count."
                 format: date-time
                 type: string
+              columns:
+                description: "Internal: what `kubectl get` shows in place of other fields."
+                properties:
+                  nextNode:
+                    description: "In place of waitingFor.reason: when the window opens that the next node waits for, or NodeFailed."
+                    type: string
+                  phase:
+                    description: "In place of the phase: Stopped if a failed node stops the plan, and Stalled if something else does."
+                    type: string
+                type: object
               conditions:
                 description: "Conditions: Ready, Reconciling, Stalled, DrainBlocked, WindowOpen, NodesHealthy, ChecksPassed and PreflightPassed."
                 items:
@@ -2934,6 +2944,105 @@ spec:
                   Only a plan that repeats has this field.
                 format: int32
                 type: integer
+              runProblems:
+                description: "Internal: up to 10 risks that the run has taken, or costs that it has had."
+                items:
+                  description: >-
+                    One thing that a person should know. Its reason, nodes and objects identify it;
+                    its sentences may change.
+                  properties:
+                    foreseen:
+                      description: Whether the problem is about the next run.
+                      type: boolean
+                    nodes:
+                      description: Names of the nodes that have the problem. A status lists at most 50.
+                      items:
+                        type: string
+                      type: array
+                    objects:
+                      description: >-
+                        The PodDisruptionBudgets, checks or workloads that the problem is about. A
+                        status lists at most 10.
+                      items:
+                        type: string
+                      type: array
+                    reason:
+                      description: The kind of the problem, as one word. docs/reasons.md lists all reasons.
+                      type: string
+                    remedies:
+                      description: What helps. The first step is listed first.
+                      items:
+                        description: One step that helps.
+                        properties:
+                          command:
+                            description: >-
+                              A command that does it, as a list of arguments. It has no flags that select the
+                              cluster.
+                            items:
+                              type: string
+                            type: array
+                          kind:
+                            description: |-
+                              The kind of action that the text suggests first.
+
+                              Possible enum values:
+                               - `Wait`: Nothing has to change.
+                               - `EditBudget`: A PodDisruptionBudget has to change.
+                               - `EditPlan`: The spec of the plan has to change.
+                               - `Other`: Something else has to be checked or repaired.
+                            enum:
+                            - Wait
+                            - EditBudget
+                            - EditPlan
+                            - Other
+                            type: string
+                          offersPlanEdit:
+                            description: Whether a change of the plan is among the ways that the text offers.
+                            type: boolean
+                          text:
+                            description: What to do, or what the command is for.
+                            type: string
+                        required:
+                        - kind
+                        - text
+                        type: object
+                      type: array
+                    severity:
+                      description: |-
+                        How much the problem matters.
+
+                        Possible enum values:
+                         - `Error`: The problem holds the plan or its next run, and waiting may not help.
+                         - `Warning`: The plan goes on, but somebody should know.
+                         - `Info`: Nobody has to do anything.
+                      enum:
+                      - Error
+                      - Warning
+                      - Info
+                      type: string
+                    since:
+                      description: Since when the problem exists, if that is known.
+                      format: date-time
+                      type: string
+                    summary:
+                      description: The problem in a few words. The field is absent if the text is short.
+                      type: string
+                    text:
+                      description: What is the case, as sentences.
+                      type: string
+                    times:
+                      description: >-
+                        The byte offsets at which the text has a time in UTC, so that a client can show
+                        it in another time zone.
+                      items:
+                        format: int32
+                        type: integer
+                      type: array
+                  required:
+                  - reason
+                  - severity
+                  type: object
+                type: array
               startedAt:
                 description: When the plan started. From this time on, the plan was allowed to start nodes.
                 format: date-time

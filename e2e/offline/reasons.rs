@@ -35,6 +35,14 @@ fn the_page_lists_the_reasons_of_pods() {
 }
 
 #[test]
+fn the_page_lists_the_other_reasons_of_problems() {
+    let known: Vec<&str> = drainplan::api::ProblemReason::ALL.iter().map(|reason| reason.as_str()).collect();
+    let written: Vec<String> =
+        listed(PAGE, "| reason of a problem ").iter().map(|cells| name(cells)).collect();
+    assert_eq!(written, known);
+}
+
+#[test]
 fn the_page_lists_the_reasons_of_nodes() {
     let mut known: Vec<&str> = NodeReason::ALL.iter().map(|reason| reason.as_str()).collect();
     let mut written: Vec<String> =

@@ -51,6 +51,19 @@ impl Message {
         &self.text
     }
 
+    /// Whether there is no sentence. There may be remedies.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.text.is_empty()
+    }
+
+    /// Returns the sentences in one line of at most `limit` bytes, for a field that cannot keep the remedies.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn cause(&self, limit: usize) -> String {
+        shorten(visible_line(&self.text).into_owned(), limit)
+    }
+
     /// Adds a remedy, unless the message has it.
     #[must_use]
     pub fn with(mut self, remedy: Remedy) -> Self {
@@ -173,6 +186,8 @@ impl Message {
 }
 
 /// The text without the remedies.
+// This and the comparison with a string are for other programs. Our own code does not pass clippy if it uses them.
+#[cfg(not(clippy))]
 impl std::ops::Deref for Message {
     type Target = str;
 
@@ -188,6 +203,7 @@ impl fmt::Display for Message {
     }
 }
 
+#[cfg(not(clippy))]
 impl PartialEq<&str> for Message {
     fn eq(&self, other: &&str) -> bool {
         self.text == *other

@@ -29,6 +29,7 @@ mod pace;
 mod pods;
 mod predictions;
 mod problem;
+mod problem_reasons;
 mod reasons;
 mod remedy;
 mod selector;
@@ -73,6 +74,7 @@ pub use pods::{
 pub use predictions::Predictions;
 pub(crate) use problem::shared_domain;
 pub use problem::{Problem, ProblemSeverity, Problems};
+pub use problem_reasons::ProblemReason;
 pub use reasons::{
     Finding, ImpactKind, NodeReason, Outlook, Reason, RemedyKind, StallReason, StopEnd, WarningReason,
 };
@@ -81,8 +83,8 @@ pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, Wh
 pub use signals::NodeSignal;
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
-    BudgetNumbers, BudgetStatus, DrainPlanStatus, NodeStatus, PodCounts, ReturnedPod, SurgedDeployment,
-    UnansweredNode, WaitingPod, YieldedNode,
+    BudgetNumbers, BudgetStatus, Columns, DrainPlanStatus, NodeStatus, PodCounts, ReturnedPod,
+    SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode,
 };
 pub use version::KubeletVersion;
 pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};

@@ -44,6 +44,9 @@ pub const REBOOT_DELAYED: &str = "drainplan.dev/reboot-delayed";
 pub const REBOOT_DECLINED: &str = "drainplan.dev/reboot-declined";
 /// Annotation on a plan that names its nodes, and accepts that a machine needs no reboot. The value is true.
 pub const IF_REQUIRED: &str = "drainplan.dev/if-required";
+/// Annotations on a plan that say who has asked for it, and why. The chat and the records of its nodes repeat them.
+pub const REQUESTED_BY: &str = "drainplan.dev/requested-by";
+pub const REASON: &str = "drainplan.dev/reason";
 /// Annotation with the record of a node's last maintenance, as JSON. It stays when the plan is deleted.
 pub const MAINTENANCE: &str = "drainplan.dev/maintenance";
 /// Annotation by which the reboot agent shows that it works. The value is the name of its pod, or empty outside a pod.

@@ -8,11 +8,11 @@ use serde::{Deserialize, Serialize};
 use super::lenient;
 use super::maintenance_status::PlanWarning;
 use super::message::Message;
+use super::problem_reasons::ProblemReason;
 use super::visible::visible_line;
 use super::words::{number, shorten};
 
-/// The limits of one problem in a status.
-const MAX_OBJECTS: usize = 10;
+/// The bytes of one text in a status.
 const MAX_TEXT: usize = 1024;
 
 /// How much a problem matters.
@@ -57,11 +57,14 @@ impl Problem {
     /// How many nodes of a problem a status lists.
     #[doc(hidden)]
     pub const MAX_NODES: usize = 50;
+    /// How many objects of a problem a status lists.
+    #[doc(hidden)]
+    pub const MAX_OBJECTS: usize = 10;
 
     #[doc(hidden)]
-    pub fn new(severity: ProblemSeverity, reason: &str, message: impl Into<Message>) -> Self {
+    pub fn new(severity: ProblemSeverity, reason: impl AsRef<str>, message: impl Into<Message>) -> Self {
         Self {
-            reason: reason.to_owned(),
+            reason: reason.as_ref().to_owned(),
             severity,
             nodes: Vec::new(),
             objects: Vec::new(),
@@ -73,17 +76,17 @@ impl Problem {
     }
 
     #[doc(hidden)]
-    pub fn error(reason: &str, message: impl Into<Message>) -> Self {
+    pub fn error(reason: impl AsRef<str>, message: impl Into<Message>) -> Self {
         Self::new(ProblemSeverity::Error, reason, message)
     }
 
     #[doc(hidden)]
-    pub fn warning(reason: &str, message: impl Into<Message>) -> Self {
+    pub fn warning(reason: impl AsRef<str>, message: impl Into<Message>) -> Self {
         Self::new(ProblemSeverity::Warning, reason, message)
     }
 
     #[doc(hidden)]
-    pub fn info(reason: &str, message: impl Into<Message>) -> Self {
+    pub fn info(reason: impl AsRef<str>, message: impl Into<Message>) -> Self {
         Self::new(ProblemSeverity::Info, reason, message)
     }
 
@@ -95,6 +98,12 @@ impl Problem {
 
     #[doc(hidden)]
     #[must_use]
+    pub fn about(self, objects: impl IntoIterator<Item = String>) -> Self {
+        Self { objects: objects.into_iter().collect(), ..self }
+    }
+
+    #[doc(hidden)]
+    #[must_use]
     pub fn titled(self, summary: String) -> Self {
         Self { summary, ..self }
     }
@@ -102,6 +111,19 @@ impl Problem {
     #[must_use]
     pub fn is_error(&self) -> bool {
         self.severity == ProblemSeverity::Error
+    }
+
+    /// Whether the problem is an error, or becomes one unless it ends by itself. Meanwhile no end of the run is promised.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_trouble(&self) -> bool {
+        self.is_error() || self.has(ProblemReason::NodeUnhealthy)
+    }
+
+    /// Whether the problem has this reason.
+    #[doc(hidden)]
+    pub fn has(&self, reason: impl AsRef<str>) -> bool {
+        self.reason == reason.as_ref()
     }
 
     #[must_use]
@@ -130,19 +152,34 @@ impl Problem {
         PlanWarning { reason: self.reason.clone(), message: self.to_message().line(MAX_TEXT) }
     }
 
+    /// Returns an impact as `status.impact` has it, with one entry for each kind.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_impact(problems: &[Self]) -> Vec<PlanWarning> {
+        let of_kind = |problems: &[Self]| {
+            let lines: Vec<String> = problems.iter().map(|it| it.to_message().line(MAX_TEXT)).collect();
+            let reason = problems.first()?.reason.clone();
+            Some(PlanWarning { reason, message: shorten(lines.join("; "), MAX_TEXT) })
+        };
+        problems.chunk_by(|a, b| a.reason == b.reason).filter_map(of_kind).collect()
+    }
+
     /// Shortens the problem for a status.
     #[doc(hidden)]
     #[must_use]
     pub fn bounded(mut self) -> Self {
         self.nodes.truncate(Self::MAX_NODES);
-        self.objects.truncate(MAX_OBJECTS);
+        self.objects.truncate(Self::MAX_OBJECTS);
         for text in self.objects.iter_mut().chain([&mut self.summary]) {
             *text = shorten(visible_line(text).into_owned(), MAX_TEXT);
         }
         Self { message: self.message.bounded(MAX_TEXT), ..self }
     }
 
-    fn size(&self) -> usize {
+    /// Estimates the bytes of the problem as JSON.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn size(&self) -> usize {
         let names: usize = self.nodes.iter().chain(&self.objects).map(|name| name.len() + 3).sum();
         160 + names + self.summary.len() + self.message.size()
     }

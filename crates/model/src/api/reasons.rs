@@ -52,6 +52,12 @@ macro_rules! reasons {
             }
         }
 
+        impl AsRef<str> for $name {
+            fn as_ref(&self) -> &str {
+                self.as_str()
+            }
+        }
+
         impl std::fmt::Display for $name {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                 f.write_str(self.as_str())
@@ -450,19 +456,27 @@ impl WarningReason {
     #[doc(hidden)]
     #[must_use]
     pub fn outlasts_run(self) -> bool {
+        matches!(self, Self::NewNodesNeedPlan | Self::MaintainedAgain) || self.is_of_present()
+    }
+
+    /// Whether each decision derives the warning anew, so that it ends with its cause.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_of_present(self) -> bool {
         matches!(
             self,
             Self::ScheduleMatchesEitherDay
                 | Self::ConcurrencyLimited
                 | Self::JobRunsElsewhere
                 | Self::NeedRemains
-                | Self::NewNodesNeedPlan
                 | Self::NoSignalLimit
                 | Self::FailurePassedOver
                 | Self::NodeLost
-                | Self::MaintainedAgain
                 | Self::KuredRuns
                 | Self::VersionTooOld
+                | Self::WatchedNodeUnhealthy
+                | Self::RecordUnreadable
+                | Self::WorkloadNotBack
         )
     }
 

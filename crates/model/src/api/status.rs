@@ -85,6 +85,12 @@ pub struct DrainPlanStatus {
     /// Up to 10 warnings about risks that the plan has taken. With preflightOnly, these are risks that the plan would take.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<PlanWarning>,
+    /// Internal: up to 10 risks that the run has taken, or costs that it has had.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub run_problems: Vec<Problem>,
+    /// Internal: what `kubectl get` shows in place of other fields.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub columns: Option<Columns>,
     /// What the next run will cost even if it succeeds, with one entry for each kind. Only a plan that waits, or that has
     /// preflightOnly, has this field.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
@@ -228,6 +234,18 @@ impl DrainPlanStatus {
     pub fn current_run(&self) -> i32 {
         self.run.unwrap_or(1)
     }
+}
+
+/// What `kubectl get` shows in place of other fields.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Columns {
+    /// In place of the phase: Stopped if a failed node stops the plan, and Stalled if something else does.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub phase: Option<String>,
+    /// In place of waitingFor.reason: when the window opens that the next node waits for, or NodeFailed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next_node: Option<String>,
 }
 
 /// Number of pods on the plan's nodes.

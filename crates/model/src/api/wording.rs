@@ -1,5 +1,7 @@
 //! How one screen or chat message writes times and the names of nodes.
 
+use std::collections::BTreeSet;
+
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
@@ -13,13 +15,15 @@ pub struct Wording {
     pub now: Timestamp,
     zone: TimeZone,
     domain: String,
+    /// The names that are known to be those of nodes. Other hosts in that domain keep it.
+    nodes: BTreeSet<String>,
 }
 
 impl Wording {
     /// Without a zone, times are in UTC.
     #[must_use]
     pub fn new(zone: Option<TimeZone>, now: Timestamp) -> Self {
-        Self { now, zone: zone.unwrap_or(TimeZone::UTC), domain: String::new() }
+        Self { now, zone: zone.unwrap_or(TimeZone::UTC), domain: String::new(), nodes: BTreeSet::new() }
     }
 
     /// Takes the time zone of the windows of several plans, if they agree.
@@ -31,7 +35,8 @@ impl Wording {
     /// Takes the domain that all nodes of a cluster share.
     #[must_use]
     pub fn with_nodes<'n>(mut self, names: impl Iterator<Item = &'n str>) -> Self {
-        super::problem::shared_domain(names).clone_into(&mut self.domain);
+        self.nodes = names.map(str::to_owned).collect();
+        super::problem::shared_domain(self.nodes.iter().map(String::as_str)).clone_into(&mut self.domain);
         self
     }
 
@@ -40,8 +45,17 @@ impl Wording {
     pub fn with_nodes_of(mut self, status: &DrainPlanStatus) -> Self {
         self.domain =
             status.problems.as_ref().map(|problems| problems.node_domain.clone()).unwrap_or_default();
-
+        let needs = status.needs.iter().flat_map(|needs| &needs.nodes).map(|need| &need.name);
+        let troubled = status.problems().iter().flat_map(|problem| &problem.nodes);
+        self.nodes =
+            status.nodes.iter().map(|node| &node.name).chain(needs).chain(troubled).cloned().collect();
+        self.nodes.extend(status.more_done.iter().map(ToString::to_string));
         self
+    }
+
+    #[must_use]
+    pub fn zone(&self) -> TimeZone {
+        self.zone.clone()
     }
 
     /// Formats a time. It has its date unless that is today.
@@ -57,16 +71,12 @@ impl Wording {
         name.strip_suffix(&self.domain).unwrap_or(name)
     }
 
-    /// Shortens each word that is a host in that domain. A quoted name or the name of a pod stays whole.
+    /// Shortens each word that is the name of a node. A quoted name stays whole.
     #[must_use]
     pub fn words(&self, text: &str) -> String {
         let word = |word: &str| {
             let name = word.trim_matches(['(', ')', ',', '.', ':', ';']);
-            if self.node(name).bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
-                word.replacen(name, self.node(name), 1)
-            } else {
-                word.to_owned()
-            }
+            if self.nodes.contains(name) { word.replacen(name, self.node(name), 1) } else { word.to_owned() }
         };
         text.split(' ').map(word).collect::<Vec<_>>().join(" ")
     }

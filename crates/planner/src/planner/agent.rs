@@ -5,7 +5,19 @@ use super::stored::keepers;
 use super::stored::order::{self, Order};
 use super::stored::plan_state::has_changed;
 use crate::api::{DrainPlan, NodePhase, NodeStatus, WaitFor, names};
-use crate::cluster::Node;
+use crate::cluster::{Cluster, Node, Pod};
+
+/// Whether a pod belongs to the DaemonSet of the reboot component.
+pub(super) fn is_component(pod: &Pod) -> bool {
+    pod.daemon_set().is_some_and(|owner| &*owner.name == "drainplan-reboot")
+}
+
+/// Whether a node has a pod of the component, also one that does not work now.
+pub(super) fn has_component(cluster: &Cluster, node: &Node) -> bool {
+    let sign = node.annotations.get(names::REBOOT_AGENT);
+    sign.is_some_and(|pod| pod.is_empty())
+        || cluster.pods_on(&node.name).any(|pod| sign == Some(&pod.name) || is_component(pod))
+}
 
 /// What the agent knows about its machine.
 pub struct Machine<'a> {

@@ -234,10 +234,7 @@ impl<'a> Context<'a> {
 
     /// Returns how many nodes may be cordoned for plans.
     pub fn max_cordoned(&self) -> usize {
-        let all = self.cluster.node_count();
-        // Deleted nodes may be among the cordoned ones, so a limit of all nodes is no limit.
-        let limit = self.settings.max_cordoned_nodes.of(all).filter(|limit| *limit < all);
-        limit.map_or(usize::MAX, |limit| limit.max(1))
+        self.settings.max_cordoned(self.cluster.node_count())
     }
 
     /// Whether a plan holds the node, and has a deadline to release it.

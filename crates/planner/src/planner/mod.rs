@@ -49,11 +49,12 @@ pub use needs::selection::{selects, shows};
 pub use pods::impact::of_nodes as impact_of;
 pub use pods::impact::problems as impact_as_problems;
 pub use pods::impact::without_room as drains_without_room;
+pub use pods::impact::workload_name;
 pub use report::changes::{StatusChange, compare as compare_status};
 pub use report::events::{between as events_between, left_cordoned};
 pub use report::news::{notices, record as record_news};
 pub use report::nodes::{
-    Audit, Blocker as NodeBlocker, LastMaintenance, NodeReport, PastFailure, last_success,
+    Audit, Blocker as NodeBlocker, LastMaintenance, NeededWork, NodeReport, PastFailure, last_success,
 };
 pub use report::notice::Notice;
 pub use report::unplanned::Unplanned;
@@ -63,6 +64,7 @@ pub use stored::marks::Mark;
 pub use stored::marks::has_drained_label as is_announced;
 pub use stored::marks::{has_drained_label, has_pending_taint};
 pub use stored::plan_state::PlanState;
+pub use stored::record::Requester;
 pub use warnings::set_up::has_agent as has_reboot_agent;
 pub use warnings::spec::of_spec as warnings_of_spec;
 pub use windows::calendar::{Calendar, Open};

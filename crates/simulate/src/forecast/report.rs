@@ -260,7 +260,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         ends_at,
         message: course.message,
         warnings,
-        impact: problems.iter().map(Problem::to_warning).collect(),
+        impact: Problem::to_impact(&problems),
         problems,
         errors: course.errors.into_values().collect(),
         not_checked,

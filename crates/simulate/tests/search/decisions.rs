@@ -244,6 +244,7 @@ fn write_of(state: &State, actor: Actor, request: Request) -> Option<(Target, Wr
 fn without_report(mut status: DrainPlanStatus) -> DrainPlanStatus {
     (status.conditions, status.warnings, status.waiting_for, status.blocked_on, status.problems) =
         Default::default();
+    (status.run_problems, status.columns) = Default::default();
     (status.node_counts, status.pod_counts, status.progress, status.earlier_runs) = Default::default();
     // No search lasts for `timeouts.idle`.
     (status.idle_since, status.suspended_at, status.maintained) = Default::default();

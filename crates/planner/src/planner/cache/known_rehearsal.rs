@@ -29,6 +29,8 @@ pub struct KnownRehearsal {
 pub struct Obstacle {
     /// The reason, with its budget. Nodes are counted by it.
     pub cause: String,
+    /// The workload that is the example, if pods are the cause.
+    pub workload: String,
     /// An example with the remedy. It has no nodes yet.
     pub problem: Problem,
 }

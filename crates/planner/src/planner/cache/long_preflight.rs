@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::api::Problem;
 use crate::cluster::Text;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::foreseen::Impact;
 use crate::planner::draft::hold::Hold;
-use crate::planner::stored::plan_state::Warning;
 
 /// A preflight over many nodes that is in progress.
 #[derive(Debug, Default)]
@@ -20,7 +20,7 @@ pub struct LongPreflight {
 pub struct CheckedNode {
     pub hold: Hold,
     pub pods: Option<EvictablePods>,
-    pub warnings: Vec<Warning>,
+    pub warnings: Vec<Problem>,
     pub impact: Impact,
     /// Whether the API server has answered all questions about the pods.
     pub is_complete: bool,

@@ -102,6 +102,16 @@ pub struct Settings {
     pub is_read_only: bool,
 }
 
+impl Settings {
+    /// Returns how many of so many nodes all plans together may cordon.
+    #[must_use]
+    pub fn max_cordoned(&self, all: usize) -> usize {
+        // Deleted nodes may be among the cordoned ones, so a limit of all nodes is no limit.
+        let limit = self.max_cordoned_nodes.of(all).filter(|limit| *limit < all);
+        limit.map_or(usize::MAX, |limit| limit.max(1))
+    }
+}
+
 impl Default for Settings {
     fn default() -> Self {
         let seconds = SignedDuration::from_secs;

@@ -44,22 +44,24 @@ impl Impact {
         self.not_recreated.extend(other.not_recreated);
     }
 
-    /// Returns one problem for each kind, with all its objects.
+    /// Returns one problem for each kind and remedy, with all its objects.
     pub fn problems(&self) -> Vec<Problem> {
         let mut outages = self.outages.clone();
         outages.retain(|_, why| self.lacks_room || *why != Outage::LittleRoom);
         let any = |names: &BTreeSet<String>| (!names.is_empty()).then(|| names.iter().cloned().collect());
-        let problems = [
+        let worst = [
             any(&self.unchecked_systems).map(impact::checks_missing),
             any(&self.not_recreated).map(impact::pods_not_recreated),
-            (!outages.is_empty()).then(|| impact::workloads_down(&outages)),
+        ];
+        let others = [
             any(&self.preempted).map(impact::pods_preempted),
             any(&self.lost_work).map(impact::work_lost),
             any(&self.load_balancers).map(impact::load_balancer_targets),
             any(&self.sharing_members).map(impact::members_share_node),
             any(&self.awaiting_new_nodes).map(impact::needs_new_nodes),
         ];
-        problems.into_iter().flatten().collect()
+        let outages = impact::workloads_down(&outages);
+        worst.into_iter().flatten().chain(outages).chain(others.into_iter().flatten()).collect()
     }
 }
 
@@ -77,8 +79,9 @@ pub struct Foreseen {
 impl Foreseen {
     /// Adds the impact of a plan. A shortened list gets the command for the whole one.
     pub fn add_impact(&mut self, impact: &Impact, plan: &str) {
-        for mut problem in impact.problems() {
-            self.impact.push(problem.to_warning());
+        let problems = impact.problems();
+        self.impact = Problem::to_impact(&problems);
+        for mut problem in problems {
             if problem.objects.len() > MAX_NAMES {
                 problem.message.remedies.push(remedies::whole_impact(plan));
             }

@@ -59,7 +59,7 @@ pub struct Notes {
     pub preflight: Preflight,
     /// What a preflight or a rehearsal says about the next run.
     pub foreseen: Foreseen,
-    /// The warnings of this decision that have more than a sentence.
+    /// The warnings about the spec and the present. Each decision derives them anew.
     pub problems: Vec<Problem>,
 }
 

@@ -5,9 +5,7 @@ use jiff::Timestamp;
 use super::findings::{Findings, Stall};
 use super::hold::{Hold, Scope};
 use super::parts::{Actions, EvictableByNode, Notes, Targets, Waiting};
-use crate::api::{
-    DrainPlan, DrainPlanStatus, Message, PodPolicy, Problem, StallReason, WarningReason, except,
-};
+use crate::api::{DrainPlan, DrainPlanStatus, Message, PodPolicy, StallReason, except};
 use crate::cluster::Text;
 use crate::planner::stored::plan_state::{KnownPlan, NodeState, PlanState};
 
@@ -189,12 +187,6 @@ impl<'a> PlanDraft<'a> {
     /// Stalls the plan, unless an earlier step has.
     pub fn stall(&mut self, reason: StallReason, message: impl Into<Message>) {
         self.findings.stalled.get_or_insert(Stall(reason, message.into()));
-    }
-
-    /// Replaces or removes a warning that describes the present.
-    pub fn set_problem(&mut self, reason: WarningReason, problem: Option<Problem>) {
-        self.state.set_warning(reason, problem.as_ref().map(|problem| problem.to_warning().message));
-        self.notes.problems.extend(problem);
     }
 
     /// Whether the plan allows evictions now: it is not suspended or stalled, and no window has ended its drains.

@@ -10,7 +10,7 @@ use foldhash::HashMap;
 
 use super::predictions::{self, RoomForecast};
 use super::unmodelled_pods::{self, UnmodelledPods};
-use crate::api::{NodeReason, WarningReason};
+use crate::api::{NodeReason, Problem, WarningReason};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::cache::known_capacity::{Away, Refusals};
 use crate::planner::context::Context;
@@ -21,7 +21,7 @@ use crate::planner::needs::claimant::Claimant;
 use crate::planner::order::domains;
 use crate::planner::pods::moving_pods::{is_replaced, leaving, nodes_return, on_their_way, would_leave};
 use crate::planner::pods::stranded;
-use crate::planner::stored::plan_state::{NodeState, Warning};
+use crate::planner::stored::plan_state::NodeState;
 use crate::scheduler::{Shortage, Vacancies};
 
 /// Each node that is refused costs a look at all nodes. After so many looks, the other nodes wait unexamined.
@@ -85,7 +85,7 @@ impl<'a> Capacity<'a> {
     }
 
     /// Warns if the room for a pod was not known.
-    pub fn warning(&self, draft: &PlanDraft<'_>) -> Option<Warning> {
+    pub fn warning(&self, draft: &PlanDraft<'_>) -> Option<Problem> {
         self.unmodelled.warning(draft)
     }
 
@@ -101,7 +101,10 @@ impl<'a> Capacity<'a> {
             && let Some(Shortage { pod, .. }) = self.shortage(draft, ctx, node, &pods)
         {
             let nodes = draft.state.in_progress().count() + 1;
-            warning = Some((WarningReason::CapacityExceeded, messages::capacity_exceeded(nodes, &pod)));
+            warning = Some(Problem::warning(
+                WarningReason::CapacityExceeded,
+                messages::capacity_exceeded(nodes, &pod),
+            ));
         }
         if let Some(vacancies) = &mut self.vacancies {
             vacancies.take(node, &pods);
@@ -170,7 +173,7 @@ impl<'a> Capacity<'a> {
 }
 
 /// Warns in a preflight if the cluster cannot spare as many nodes as the plan would start together, or if that is not known.
-pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Warning> {
+pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Problem> {
     let limit = draft.plan.spec.max_concurrent_nodes(draft.targets.total);
     let can_start = |name: &&Text| draft.passes_preflight(name);
     let nodes =
@@ -199,7 +202,7 @@ pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Warning> {
         })
     };
     if let Some(warning) = domains.values().filter_map(|nodes| nodes.chunks(limit).next()).find_map(lacking) {
-        warnings.push((WarningReason::CapacityExceeded, warning));
+        warnings.push(Problem::warning(WarningReason::CapacityExceeded, warning));
     }
     warnings
 }

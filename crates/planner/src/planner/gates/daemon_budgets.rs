@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
-use crate::api::NodeReason;
+use crate::api::{NodeReason, Problem, WarningReason};
 use crate::budget::scaled;
 use crate::cluster::{Cluster, DaemonSet, Node, Pdb, Pod, Text};
 use crate::planner::context::{BudgetPods, Context};
@@ -119,11 +119,14 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Momen
 }
 
 /// Returns a warning for each budget that could never allow this node.
-pub fn warnings(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Vec<String> {
+pub fn warnings(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Vec<Problem> {
     let never_allows = |budget: &&Arc<Pdb>| {
         let pods = count(ctx, budget);
         desired_healthy(budget, pods.expected) > pods.expected.saturating_sub(pods.healthy_on(&node.name))
     };
-    let warning = |budget: &Arc<Pdb>| messages::daemon_budget_exceeded(budget);
+    let warning = |budget: &Arc<Pdb>| {
+        Problem::warning(WarningReason::DaemonSetBudgetExceeded, messages::daemon_budget_exceeded(budget))
+            .about([format!("{}/{}", budget.namespace, budget.name)])
+    };
     budgets_on(draft, ctx.cluster, node).into_iter().filter(never_allows).map(warning).collect()
 }

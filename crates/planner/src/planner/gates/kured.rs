@@ -1,14 +1,14 @@
 //! kured on the nodes of a plan for reboots. Neither knows when the other takes a node down, so a repeating plan waits until kured is gone.
 
-use crate::api::{Message, NodeReason, Problem, WaitFor, WarningReason};
+use crate::api::{Message, NodeReason, Problem, ProblemReason, WaitFor, WarningReason};
 use crate::cluster::{DaemonSet, Node, Text};
+use crate::planner::agent::has_component;
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Kured;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::needs::selection::selects;
-use crate::planner::warnings::set_up::has_component;
 
 /// Looks for kured on the nodes of a plan. Without the reboot component, kured may be the tool that reboots the drained nodes.
 pub fn find(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Kured> {
@@ -80,6 +80,6 @@ pub fn left_cordons(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem>
             && !all.iter().any(|kured| runs_on(ctx, kured, node))
     });
     let names: Vec<&Text> = left.map(|node| &node.name).collect();
-    let problem = Problem::error("CordonedByKured", messages::cordoned_by_kured(&names)?);
+    let problem = Problem::error(ProblemReason::CordonedByKured, messages::cordoned_by_kured(&names)?);
     Some(problem.on(names.iter().take(Problem::MAX_NODES)))
 }

@@ -8,7 +8,6 @@ pub mod capacity;
 pub mod check_queries;
 pub mod checks;
 pub mod clock;
-pub mod closed;
 pub mod control_plane;
 pub mod daemon_budgets;
 pub mod domain;

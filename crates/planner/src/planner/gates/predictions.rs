@@ -7,14 +7,13 @@ use std::sync::Arc;
 
 use jiff::SignedDuration;
 
-use crate::api::{Predictions, WarningReason};
+use crate::api::{Predictions, Problem, WarningReason};
 use crate::budget::scaled_owner;
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{on_their_way, would_leave};
-use crate::planner::stored::plan_state::Warning;
 use crate::scheduler::{self, Vacancies};
 
 /// A refused pod is often bound at the next attempt, such as when the device of a deleted pod is free.
@@ -25,7 +24,7 @@ const UNANSWERED: SignedDuration = SignedDuration::from_mins(1);
 /// The next value of `status.predictions`, and what the plan has to say about room.
 pub struct RoomForecast {
     pub predictions: Option<Predictions>,
-    pub warning: Option<Warning>,
+    pub warning: Option<Problem>,
 }
 
 /// Whether a run can predict the room for a pod, and test that. A plan follows only the replacements of owners with a scale.
@@ -92,7 +91,11 @@ pub fn compare(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> RoomForecast {
     let mut warning = None;
     predictions.without_room.retain(|uid| draft.state.moved.contains_key(uid.as_str()));
     if let Some(pod) = mispredicted(draft, ctx, &predictions) {
-        warning = Some((WarningReason::CapacityUnknown, messages::mispredicted(pod)));
+        let text = messages::mispredicted(pod);
+        warning = Some(
+            Problem::warning(WarningReason::CapacityUnknown, text)
+                .about([format!("{}/{}", pod.namespace, pod.name)]),
+        );
         predictions = Predictions { failed: true, ..Predictions::default() };
     } else if !predictions.open.is_empty() && are_all_bound(draft, ctx) {
         for name in std::mem::take(&mut predictions.open) {

@@ -149,7 +149,7 @@ fn describe(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &Fai
         plan: messages::bounded(failure.plan.clone(), MAX_CAUSE),
         failed_at: as_stored(failure.at),
         cause: messages::bounded(failure.cause.clone(), MAX_CAUSE),
-        problem: problem.map(|problem| messages::bounded(problem.text().to_owned(), MAX_CAUSE)),
+        problem: problem.map(|problem| problem.cause(MAX_CAUSE)),
         retried_by: holder.map(|holder| messages::bounded(holder.name.clone(), MAX_CAUSE)),
         ends_by: end.to_string(),
         outlook: if is_late { messages::CAME_BACK_LATE } else { messages::outlook(failure, end, may_end) }

@@ -15,7 +15,7 @@ use std::sync::Arc;
 use foldhash::HashSet;
 
 use super::predictions::{self, is_predictable};
-use crate::api::{MovedOwner, WarningReason};
+use crate::api::{MovedOwner, Problem, WarningReason};
 use crate::cluster::{Node, Pod, Text, Unmodelled};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
@@ -23,7 +23,7 @@ use crate::planner::messages;
 use crate::planner::pods::moving_pods::{is_replaced, nodes_return, on_their_way, would_leave};
 use crate::planner::pods::stranded;
 use crate::planner::stored::keepers;
-use crate::planner::stored::plan_state::{KnownPlan, Warning};
+use crate::planner::stored::plan_state::KnownPlan;
 use crate::scheduler::{AttachLimits, Reach, unmodelled};
 
 /// A pod, and what is not known about it.
@@ -89,13 +89,13 @@ impl<'a> UnmodelledPods<'a> {
     }
 
     /// Warns once in a run.
-    pub fn warning(&self, draft: &PlanDraft<'_>) -> Option<Warning> {
+    pub fn warning(&self, draft: &PlanDraft<'_>) -> Option<Problem> {
         warning(draft, self.warning.as_ref()?)
     }
 }
 
 /// Warns in a preflight of a pod on one of the `nodes`, of which the first `limit` would start together.
-pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, nodes: &[&Node], limit: usize) -> Option<Warning> {
+pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, nodes: &[&Node], limit: usize) -> Option<Problem> {
     if !draft.plan.spec.awaits_capacity() && (limit.min(nodes.len()) < 2 || !stranded::is_searched(ctx)) {
         return None;
     }
@@ -116,12 +116,12 @@ pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, nodes: &[&Node], limit: u
     warning(draft, &unknown?)
 }
 
-fn warning(draft: &PlanDraft<'_>, (pod, what): &Unknown) -> Option<Warning> {
+fn warning(draft: &PlanDraft<'_>, (pod, what): &Unknown) -> Option<Problem> {
     if has_warned(draft) {
         return None;
     }
     let unknown = messages::unknown_room(pod, *what);
-    Some((
+    Some(Problem::warning(
         WarningReason::CapacityUnknown,
         messages::capacity_unknown(&unknown, draft.plan.spec.awaits_capacity()),
     ))

@@ -4,7 +4,9 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::transition::{self, Next};
 use super::vanished;
-use crate::api::{CanaryPhase, DrainPlanSpec, Message, NodePhase, NodeReason, WarningReason, after, compose};
+use crate::api::{
+    CanaryPhase, DrainPlanSpec, Message, NodePhase, NodeReason, Problem, WarningReason, after, compose,
+};
 use crate::cluster::Text;
 use crate::planner::context::{Context, SoakEnd};
 use crate::planner::gates::canary::{end_of, soaked_at};
@@ -85,7 +87,7 @@ fn lose_skipped(spec: &DrainPlanSpec, plan_state: &mut PlanState) {
 /// Records a canary that was deleted before it had passed.
 fn lose(name: &str, plan_state: &mut PlanState) {
     plan_state.lost_canaries.push(name.to_owned());
-    plan_state.warn(WarningReason::CanaryLost, messages::canary_lost(name));
+    plan_state.warn_of([Problem::warning(WarningReason::CanaryLost, messages::canary_lost(name)).on([name])]);
 }
 
 /// Says why a canary that is done has not passed. Usually its watch fails it. The deadline is for a Node that is gone, or cannot be changed.
@@ -106,7 +108,7 @@ fn awaited(
             (failure.cause.as_str(), ctx.now)
         }
         _ if let Some(worse) = ctx.found.unhealthy.get(name) => {
-            (worse.cause.text(), after(worse.fails_at, QUIET + CORDON_TIME))
+            (&*worse.cause.cause(usize::MAX), after(worse.fails_at, QUIET + CORDON_TIME))
         }
         _ if ctx.cluster.node(name).is_none() => ("its Node object was deleted", latest),
         _ if ctx.will_be_released(name) => return Some(("a plan works on it".into(), None)),

@@ -13,7 +13,8 @@ use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
 use super::{return_check, vanished};
 use crate::api::{
-    DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, NodeReason, NodeStage, WaitFor, WarningReason,
+    DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, NodeReason, NodeStage, Problem, WaitFor,
+    WarningReason,
 };
 use crate::cluster::Node;
 use crate::planner::context::Context;
@@ -249,7 +250,10 @@ fn follow_boots(spec: &DrainPlanSpec, step: &mut Step, node: &Node) {
             let has_open_job = step.jobs.iter().any(|job| !job.phase.has_ended());
             step.state.maintenance.booted_again |=
                 step.state.maintenance.well_since.is_none() && !has_open_job;
-            step.warning = Some((WarningReason::RebootedAgain, messages::rebooted_again(&node.name)));
+            step.warning = Some(
+                Problem::warning(WarningReason::RebootedAgain, messages::rebooted_again(&node.name))
+                    .on([&node.name]),
+            );
         }
     }
 }
@@ -270,7 +274,8 @@ fn time_out(
         let message = messages::not_repaired(&step.name, fault);
         step.state.maintenance.signal_returned = true;
         step.state.canary = None;
-        step.warning = Some((WarningReason::SignalReturned, message.clone()));
+        step.warning =
+            Some(Problem::warning(WarningReason::SignalReturned, message.clone()).on([&step.name]));
         return Next::KeepOut(message);
     }
     let timeout = spec.maintenance_timeout();

@@ -9,7 +9,7 @@ use super::jobs::{self, Unfinished};
 use super::return_check::{self, NotHealthy};
 use super::step::Step;
 use crate::api::{
-    DrainPlanSpec, JobPhase, JobStep, Message, NodeReason, NodeSignal, NodeStage, Then, WaitFor,
+    DrainPlanSpec, JobPhase, JobStep, Message, NodeReason, NodeSignal, NodeStage, Problem, Then, WaitFor,
     WarningReason, after, compose, names,
 };
 use crate::cluster::{Node, Pod};
@@ -162,7 +162,7 @@ impl<'s> Maintenance<'s, '_> {
 
     fn warn_of_new_start(self, step: &mut Step) {
         let warning = messages::started_again(&self.node.name, &self.spec.maintenance_timeout());
-        step.warning = Some((WarningReason::StartedAgain, warning));
+        step.warning = Some(Problem::warning(WarningReason::StartedAgain, warning).on([&self.node.name]));
     }
 
     /// Whether the reboot component has an order that it has not acted on. Other tools do not record their start.
@@ -437,7 +437,11 @@ impl<'s> Maintenance<'s, '_> {
             return Vec::new();
         }
         let mut pods = judge::pods_of(self.node, self.ctx, self.draft);
-        pods.pods.retain(|judged| !step.jobs.iter().any(|job| stored::jobs::owns(job, &judged.pod)));
+        // The pod of a deleted DaemonSet has been there all along.
+        pods.pods.retain(|judged| {
+            judged.pod.daemon_set().is_none()
+                && !step.jobs.iter().any(|job| stored::jobs::owns(job, &judged.pod))
+        });
         // The plan does not evict them, so none of them waits.
         step.pods = Some(EvictablePods::counted(pods.numbers(self.ctx.memory)));
         pods.pods.iter().map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name)).collect()

@@ -11,7 +11,6 @@ use crate::planner::context::{Context, SoakEnd, Unhealthy};
 use crate::planner::cordon::failed;
 use crate::planner::cordon::node_patch::Patch;
 use crate::planner::decision::request::{NodeChange, Request};
-use crate::planner::messages;
 use crate::planner::node_record::health::Health;
 use crate::planner::node_record::recovery::{self, Recovered};
 use crate::planner::node_record::watch::{self, Finding};
@@ -230,7 +229,7 @@ fn fail(
     kind: FailureKind,
     unhealthy: &Unhealthy,
 ) -> Request {
-    let cause = messages::bounded(unhealthy.cause.text().to_owned(), MAX_CAUSE);
+    let cause = unhealthy.cause.cause(MAX_CAUSE);
     let mut new = record.new_failure(as_stored(ctx.now).0, cause);
     new.kind = Some(kind);
     new.only_pods = unhealthy.only_pods;

@@ -3,7 +3,7 @@
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{DrainPlanSpec, MaintainedNode, WarningReason};
+use crate::api::{DrainPlanSpec, MaintainedNode, Problem, WarningReason};
 use crate::planner::messages;
 use crate::planner::stored::plan_state::PlanState;
 use crate::planner::stored::seconds::as_stored;
@@ -24,7 +24,8 @@ pub fn record(spec: &DrainPlanSpec, node: &str, now: Timestamp, state: &mut Plan
     if let Some(known) = state.maintained.iter_mut().find(|known| known.name == node) {
         let first = known.before.replace(std::mem::replace(&mut known.at, at));
         if first.as_ref().is_some_and(is_recent) {
-            state.warn(WarningReason::MaintainedAgain, messages::maintained_again(node));
+            let text = messages::maintained_again(node, spec.target_version().is_some());
+            state.warn_of([Problem::warning(WarningReason::MaintainedAgain, text).on([node])]);
         }
         return;
     }

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::{JobStatus, JobStep};
+use crate::api::{JobStatus, JobStep, Problem};
 use crate::cluster::Text;
 use crate::planner::decision::request::Request;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::parts::DrainingNode;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::moves::returning_pods::Refilled;
-use crate::planner::stored::plan_state::{NodeState, Warning};
+use crate::planner::stored::plan_state::NodeState;
 
 /// One node in one decision.
 #[derive(Default)]
@@ -31,7 +31,7 @@ pub struct Step {
     pub refilled: BTreeMap<Text, Refilled>,
     /// Whether a closed gate, or a pod that another drain would remove, holds back the order of its maintenance.
     pub is_gated: bool,
-    pub warning: Option<Warning>,
+    pub warning: Option<Problem>,
 }
 
 impl Step {

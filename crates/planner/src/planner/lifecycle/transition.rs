@@ -45,11 +45,7 @@ pub enum Requeue {
 impl Wait {
     /// An empty message means that the stage says all.
     pub fn new(stage: NodeStage, reason: impl Into<Option<NodeReason>>, message: impl Into<Message>) -> Self {
-        Self {
-            stage,
-            reason: reason.into(),
-            message: Some(message.into()).filter(|it| !it.text().is_empty()),
-        }
+        Self { stage, reason: reason.into(), message: Some(message.into()).filter(|it| !it.is_empty()) }
     }
 }
 

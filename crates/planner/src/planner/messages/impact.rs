@@ -58,17 +58,33 @@ impl Outage {
     }
 }
 
-/// Names the workloads that lose all their Ready pods, with a remedy for each cause.
-pub fn workloads_down(outages: &BTreeMap<String, Outage>) -> Problem {
+/// Names the workloads that lose all their Ready pods, with one problem for each remedy. The certain outages come first.
+pub fn workloads_down(outages: &BTreeMap<String, Outage>) -> Vec<Problem> {
     let causes: BTreeSet<Outage> = outages.values().copied().collect();
-    let verb = if causes.last() < Some(&Outage::Gathers) { "will" } else { "may" };
-    let summary = format!("{} {verb} have no Ready pod for a while", count(outages.len(), "workload"));
-    let mut sorted = Vec::from_iter(outages);
-    sorted.sort_by_key(|(_, why)| **why >= Outage::Gathers);
-    let objects = sorted.into_iter().map(|(name, why)| format!("{name} ({})", why.words().0)).collect();
     let mut told = BTreeSet::new();
     let remedies = causes.into_iter().map(|why| why.words().1).filter(|text| told.insert(*text));
-    impact(ImpactKind::WorkloadDown, summary, objects, remedies.map(Remedy::other))
+    let problem = |remedy: &str| {
+        let mut helped: Vec<_> = outages.iter().filter(|(_, why)| why.words().1 == remedy).collect();
+        helped.sort_by_key(|(_, why)| **why >= Outage::Gathers);
+        let verb = if helped.iter().all(|(_, why)| **why < Outage::Gathers) { "will" } else { "may" };
+        let summary = format!("{} {verb} have no Ready pod for a while", count(helped.len(), "workload"));
+        let objects = helped.into_iter().map(|(name, why)| format!("{name} ({})", why.words().0)).collect();
+        impact(ImpactKind::WorkloadDown, summary, objects, [Remedy::other(remedy)])
+    };
+    remedies.map(problem).collect()
+}
+
+/// A run has evicted the running pods of these workloads. A status remembers only the first ones.
+pub fn work_cut_off(workloads: &[String]) -> String {
+    let at_least = if workloads.len() < Problem::MAX_OBJECTS { "" } else { "at least " };
+    format!("the run has cut off the work of {at_least}{}", list(workloads))
+}
+
+/// All replicas of these workloads are on one node, if there are any.
+pub fn replicas_share_node(workloads: &[String]) -> Option<Message> {
+    workloads.first()?;
+    let text = Message::from(format!("all replicas of {} now share one node", list(workloads)));
+    Some(text.with(Remedy::other("give such pods topologySpreadConstraints, or restart them")))
 }
 
 pub fn work_lost(workloads: Vec<String>) -> Problem {

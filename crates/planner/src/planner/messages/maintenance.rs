@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use super::remedies;
 use crate::api::words::{count, list, plural};
 use crate::api::{
-    Command, KubeletVersion, Message, NodePhase, NodeStatus, Nodes, PlanDuration, compose, names,
+    Command, KubeletVersion, Message, NodePhase, NodeStatus, Nodes, PlanDuration, Remedy, compose, names,
 };
 use crate::cluster::Text;
 
@@ -122,11 +122,13 @@ pub fn deleted_when_back(node: &NodeStatus) -> Message {
 }
 
 /// The third maintenance of a node within a day begins.
-pub fn maintained_again(node: &str) -> String {
-    format!(
-        "the plan maintains node {node} for the third time within 24 hours: check that the maintenance removes the label, taint or \
-         condition by which the plan selects the node"
-    )
+pub fn maintained_again(node: &str, is_upgrade: bool) -> String {
+    let advice = if is_upgrade {
+        "unless you have changed the version each time, check that the upgrade lasts"
+    } else {
+        "check that the maintenance removes the label, taint or condition by which the plan selects the node"
+    };
+    format!("the plan maintains node {node} for the third time within 24 hours: {advice}")
 }
 
 /// A run ends without nodes that have joined since its start.
@@ -160,15 +162,17 @@ pub fn not_released(node: &str, plan: &str, released_for: Option<&str>) -> Messa
 }
 
 /// The node stays cordoned after maintenance.
-pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> String {
+pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> Message {
     let why = match ready {
         "True" => "the maintenance has failed, or the plan has not seen its end".to_owned(),
         _ => format!("it is not Ready (condition Ready is {ready})"),
     };
-    format!(
-        "node {node} stays cordoned after maintenance by plan {plan}, because {why}. To see how it returns: kubectl drainplan nodes. \
-         To accept it, and let the other nodes get the same update: kubectl uncordon {node}"
-    )
+    compose!("node {node} stays cordoned after maintenance by plan {plan}, because {why}")
+        .with(Remedy::run("to see how it returns", Command::drainplan(["nodes"])))
+        .with(Remedy::run(
+            "to accept it, and let the other nodes get the same update",
+            Command::kubectl(["uncordon", node]),
+        ))
 }
 
 /// Somebody has uncordoned a node in maintenance.

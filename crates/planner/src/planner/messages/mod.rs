@@ -1,7 +1,6 @@
 //! Sentences about nodes and plans, made from plain values. Those about pods come from `explain`.
 
 mod checks_and_jobs;
-pub mod groups;
 pub mod impact;
 mod maintenance;
 mod needs;
@@ -84,16 +83,17 @@ pub fn awaiting_window(only_exclusions: bool, opens: Option<Timestamp>) -> Messa
 }
 
 /// How a plan will go that waits for its window; `None` if nothing is known.
-pub fn expected_course(course: &ExpectedCourse) -> Option<String> {
-    let end = instant(course.ends_at?);
-    let fits = match course.fits_window {
-        Some(false) => format!("the plan will not fit that window, and end at {end}"),
-        _ => format!("the plan will end at {end}"),
+pub fn expected_course(plan: &str, course: &ExpectedCourse) -> Option<Message> {
+    let end = course.ends_at?;
+    let fits = if course.fits_window == Some(false) {
+        compose!("the plan will not fit that window, and end at {}", end)
+    } else {
+        compose!("the plan will end at {}", end)
     };
     Some(if course.blocked.is_empty() {
         fits
     } else {
-        format!("{fits}, and will not drain {} (kubectl drainplan forecast says why)", list(&course.blocked))
+        compose!("{}, and will not drain {}", fits, list(&course.blocked)).with(remedies::forecast(plan))
     })
 }
 

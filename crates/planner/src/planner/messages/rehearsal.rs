@@ -22,7 +22,8 @@ pub fn would_stay(plan: &str, namespace: &str, workload: &str, wait: &Wait) -> P
         Reason::Unmanaged => compose!("{workload} has no controller that would replace it"),
         _ => compose!("{workload} cannot leave its node"),
     };
-    let message = message.with(remedies::for_pod(wait.next_step(), wait.reason, namespace, Some(plan)));
+    let message =
+        message.with(remedies::for_pod(wait.next_step(), wait.reason, namespace, &wait.budgets, Some(plan)));
     Problem {
         objects: budgets_of(wait.reason, namespace, &wait.budgets),
         ..Problem::error(wait.reason.as_str(), message)

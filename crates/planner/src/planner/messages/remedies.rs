@@ -52,6 +52,11 @@ pub fn list_nodes() -> Remedy {
 }
 
 #[must_use]
+pub fn forecast(plan: &str) -> Remedy {
+    Remedy::run("see why", Command::drainplan(["forecast", plan]))
+}
+
+#[must_use]
 pub fn whole_impact(plan: &str) -> Remedy {
     Remedy::run("list all of them", Command::drainplan(["forecast", plan, "--all"]))
 }
@@ -69,6 +74,11 @@ pub fn check_reboot_component() -> Remedy {
 #[must_use]
 pub fn uncordon(node: &str) -> Remedy {
     Remedy::run("when the node is healthy and may take pods again", Command::kubectl(["uncordon", node]))
+}
+
+#[must_use]
+pub fn keep_pods_away(node: &str) -> Remedy {
+    Remedy::run("to keep new pods away until you uncordon the node", Command::kubectl(["cordon", node]))
 }
 
 #[must_use]
@@ -117,6 +127,15 @@ pub fn reboot_now(plan: &str) -> Remedy {
 fn retry(plan: &DrainPlan) -> Command {
     let may_wait = !plan.spec.windows.is_empty() || !plan.spec.exclusions.is_empty();
     Command::drainplan(["retry", &plan.name_any()]).and(may_wait.then_some("--now"))
+}
+
+/// Returns the way on after the maintenance of a node has failed in a repeating plan.
+#[must_use]
+pub fn retry_node(plan: &DrainPlan) -> Remedy {
+    Remedy::run(
+        "if the update is bad, roll it back on this node. When the cause is corrected, run",
+        retry(plan),
+    )
 }
 
 /// Returns the way on after a run has failed for these reasons of pods.
@@ -201,7 +220,10 @@ pub fn allow_outage(plan: &str) -> Remedy {
 
 #[must_use]
 pub fn leave_kured(namespace: &str) -> Remedy {
-    Remedy::run("to see how to remove kured", Command::drainplan(["import", "kured", "-n", namespace]))
+    Remedy::run(
+        "to remove kured, follow only the last step that this prints",
+        Command::drainplan(["import", "kured", "-n", namespace]),
+    )
 }
 
 #[must_use]
@@ -222,12 +244,24 @@ fn field_that_evicts(reason: Reason) -> Option<(&'static str, &'static str)> {
 
 /// Adds the command to the remedy of a waiting pod. `plan` is absent if no edit of it can help.
 #[must_use]
-pub fn for_pod(remedy: Remedy, reason: Reason, namespace: &str, plan: Option<&str>) -> Remedy {
+pub fn for_pod(
+    remedy: Remedy,
+    reason: Reason,
+    namespace: &str,
+    budgets: &[impl AsRef<str>],
+    plan: Option<&str>,
+) -> Remedy {
     let is_correctable = matches!(reason, Reason::BudgetNeverAllows | Reason::BudgetCountsNone);
     match plan.zip(field_that_evicts(reason)) {
         Some((plan, (field, _))) => set(plan, &remedy.text, field, json!("Evict")),
         None if is_correctable && remedy.kind == RemedyKind::EditBudget => {
-            remedy.by(Command::drainplan(["doctor", "--fix", "-n", namespace]))
+            // No name may become a flag.
+            let word = |name: &str| {
+                if name.starts_with('-') { format!("{namespace}/{name}") } else { name.to_owned() }
+            };
+            let names: Vec<String> = budgets.iter().map(|name| word(name.as_ref())).collect();
+            remedy.by(Command::drainplan(["doctor", "--fix", "-n", namespace])
+                .and(names.iter().map(String::as_str)))
         }
         None => remedy,
     }

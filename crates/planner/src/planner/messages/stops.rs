@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use super::remedies;
-use crate::api::words::{list, plural};
+use crate::api::words::list;
 use crate::api::{Message, StopEnd, StoppingNode, compose, names};
 use crate::cluster::{Pod, Text};
 use crate::planner::stored::record::{Failure, FailureKind, LastFailure, Versions};
@@ -137,14 +137,6 @@ pub fn failures_passed_over(nodes: &[&Text], is_newer: bool) -> Option<String> {
         "at least 50 times as many nodes have stayed healthy after the same run"
     };
     Some(format!("the maintenance of {} has failed. The plan goes on, because {why}", list(nodes)))
-}
-
-/// Nodes have been unhealthy for a while.
-pub fn watched_nodes_unhealthy(nodes: &[&String]) -> Option<String> {
-    let are = plural(nodes.len(), "is", "are");
-    (!nodes.is_empty()).then(|| {
-        format!("{} {are} unhealthy soon after a maintenance, so the update may be bad", list(nodes))
-    })
 }
 
 /// The records of nodes cannot be read.

@@ -67,6 +67,13 @@ impl<'a> Health<'a> {
         self.machine.is_none() && self.resources.is_empty() && self.pods.values().all(|pod| is_ready(*pod))
     }
 
+    /// Whether a pod has been failing at some time from `since` on, or the machine has shrunk. No start looks like that.
+    pub fn is_broken(&self, since: Timestamp) -> bool {
+        let fails =
+            |pod: &&Pod| pod.is_failing() || pod.crash_loop_until().is_some_and(|until| until > since);
+        self.is_smaller || self.pods.values().flatten().any(fails)
+    }
+
     /// Returns the problem for the plans that wait.
     pub fn unhealthy(&self, cause: Message, since: Timestamp, fails_at: Timestamp) -> Unhealthy {
         let only_pods = self.machine.is_none();

@@ -4,7 +4,7 @@ use jiff::SignedDuration;
 
 use super::health::Health;
 use super::{daemon_pods, failure, watch};
-use crate::api::{DrainPlanSpec, JobStep, Message, NodeReason, WaitFor, after, syntax};
+use crate::api::{DrainPlanSpec, JobStep, NodeReason, WaitFor, after, syntax};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::messages;
@@ -14,7 +14,7 @@ use crate::planner::stored::last_result::digest;
 use crate::planner::stored::order::{self, Order};
 use crate::planner::stored::plan_state::NodeState;
 use crate::planner::stored::record::{
-    Baseline, Failure, FailureKind, NodeRecord, QUIET, Reach, Soak, State, Versions, WorkResult,
+    Baseline, Failure, FailureKind, NodeRecord, QUIET, Reach, Requester, Soak, State, Versions, WorkResult,
     reboot_required_since, short,
 };
 use crate::planner::stored::seconds::as_stored;
@@ -83,6 +83,7 @@ impl Work<'_> {
             ordered_at: as_stored(state.drained_at.unwrap_or(ctx.now)).0,
             boot_id: state.boot_id.as_deref().filter(|_| kind == WaitFor::Reboot).map(short),
             previous_success: known.and_then(|known| known.state.last_success),
+            requester: known.and_then(|known| Requester::of(&known.plan)).map(Box::new),
             before,
             baseline: daemon_pods::baseline(state).bounded(),
             state: State::Ordered,
@@ -112,7 +113,7 @@ impl Work<'_> {
         }
         // New work must not hide what the last work has done to the node, so it counts as a retry.
         if let Some(unhealthy) = ctx.found.unhealthy.get(&node.name) {
-            let cause = messages::bounded(unhealthy.cause.text().to_owned(), MAX_CAUSE);
+            let cause = unhealthy.cause.cause(MAX_CAUSE);
             let failure = earlier.new_failure(unhealthy.since, cause);
             if record.failure.is_none() {
                 record.last_failure = Some(Box::new(failure::to_remember(node, &earlier, &failure)));
@@ -211,8 +212,11 @@ impl Work<'_> {
         let inherits_watch = record.watched_until.is_some();
         let is_broken = (ordered.is_some() || inherits_watch) && (is_unstable || !health.is_good());
         let cause = match health.problem(ctx) {
-            Some(problem) => problem.text().to_owned(),
-            None if is_of_job => state.message.as_ref().map_or("its Job failed", Message::text).to_owned(),
+            Some(problem) => problem.cause(MAX_CAUSE),
+            None if is_of_job => state
+                .message
+                .as_ref()
+                .map_or_else(|| "its Job failed".to_owned(), |said| said.cause(MAX_CAUSE)),
             None if state.maintenance.booted_again => messages::BOOTED_AGAIN.to_owned(),
             None if is_unstable => "its pods did not stay Ready".to_owned(),
             None if ordered == Some(WaitFor::Reboot) => {

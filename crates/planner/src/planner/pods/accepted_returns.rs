@@ -5,12 +5,12 @@
 
 use jiff::Timestamp;
 
-use crate::api::{NodePhase, WarningReason};
+use crate::api::{NodePhase, Problem, WarningReason};
 use crate::cluster::Pod;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::stored::plan_state::{NodeState, Warning};
+use crate::planner::stored::plan_state::NodeState;
 
 /// How many pods of one owner may come back.
 pub const MAX_RETURNS: usize = 2;
@@ -45,11 +45,12 @@ pub fn returns(state: &NodeState, owner: &str) -> usize {
 }
 
 /// Names the pods that a command leaves on a drained node.
-pub fn warning(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> Option<Warning> {
+pub fn warning(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> Option<Problem> {
     let left = ctx
         .cluster
         .pods_on(node)
         .filter(|pod| ctx.mode.accepts_returned_pods && is_accepted(draft, ctx, pod));
     let left: Vec<String> = left.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
-    (!left.is_empty()).then(|| (WarningReason::PodCameBack, messages::came_back(node, &left)))
+    (!left.is_empty())
+        .then(|| Problem::warning(WarningReason::PodCameBack, messages::came_back(node, &left)).on([node]))
 }

@@ -6,7 +6,9 @@ use foldhash::HashSet;
 
 use super::conditions;
 use super::status::phase;
-use crate::api::{BudgetStatus, DrainPlanStatus, NeedState, Needs, NodeNeed, NodePhase};
+use crate::api::{
+    BudgetStatus, DrainPlanStatus, NeedState, Needs, NodeNeed, NodePhase, Problem, ProblemReason,
+};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::stored::plan_state::PlanState;
 
@@ -76,12 +78,18 @@ fn observed(needs: Option<&Needs>) -> impl Iterator<Item = &NodeNeed> {
     needs.into_iter().flat_map(|needs| &needs.nodes).filter(|node| node.state == NeedState::Observed)
 }
 
+/// Returns the work that the run has cut off. Only its pods show that, and they are about to go.
+fn cut_off(of_run: &[Problem]) -> impl Iterator<Item = &String> {
+    of_run.iter().filter(|it| it.has(ProblemReason::WorkCutOff)).flat_map(|it| &it.objects)
+}
+
 /// Whether the new status has something that the next decision reads back. [`compare`] says the same about two statuses.
 pub fn is_urgent(draft: &PlanDraft<'_>) -> bool {
     draft.plan.status.as_ref().and_then(|status| status.phase) != Some(phase(draft))
         || read_back_of(&draft.state) != read_back_of(draft.written)
         || observed(draft.targets.needs.as_ref().map(|needs| &needs.status))
             .ne(observed(draft.plan.status.as_ref().and_then(|old| old.needs.as_ref())))
+        || cut_off(&draft.state.warnings).ne(cut_off(&draft.written.warnings))
         || draft.state.moved.keys().any(|owner| !draft.written.moved.contains_key(owner))
 }
 
@@ -92,6 +100,7 @@ pub fn compare(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus) -> StatusCh
     let has_other_signals = observed(old.needs.as_ref()).ne(observed(new.needs.as_ref()));
     if (old.moved != new.moved && has_new_owners(old, new))
         || has_other_signals
+        || cut_off(&old.run_problems).ne(cut_off(&new.run_problems))
         || read_back(old) != read_back(new)
     {
         StatusChange::Now
@@ -123,7 +132,7 @@ fn has_same_report(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
         observed_generation phase run started_at suspended_at finished_at last_run earlier_runs preflight_at idle_since missing_nodes
         expected_end next_window progress blocked_on waiting_for needs control_plane_members warnings checks checks_from awaiting_checks_since
         awaited_checks_seconds awaiting_turn_since lost_canaries predictions maintained reported jobs job_attempts node_counts pod_counts nodes more_done more_failed more_skipped yielded unanswered surges moved
-        problems impact would_block stopped_by worse_nodes last_success
+        problems run_problems columns impact would_block stopped_by worse_nodes last_success
     ) && old.budgets.len() == new.budgets.len()
         && old.budgets.iter().zip(&new.budgets).all(is_same)
 }

@@ -3,12 +3,11 @@
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 
-use super::summary;
-use crate::api::words::list;
+use super::{problems, summary};
 use crate::api::{
-    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, WaitingPod, condition,
+    DrainPlanStatus, NodeReason, NodeStatus, Outlook, PlanPhase, PlanWarning, StallReason, WaitingPod,
+    condition,
 };
-use crate::cluster::Text;
 use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
 use crate::planner::draft::evictable_pods::{JudgedPod, rank_in_status};
@@ -16,10 +15,9 @@ use crate::planner::draft::findings::Stall;
 use crate::planner::draft::hold::Scope;
 use crate::planner::draft::parts::Preflight;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::gates::{checks, closed};
-use crate::planner::messages::{self, remedies};
+use crate::planner::gates::checks;
+use crate::planner::messages;
 use crate::planner::needs::survey::Standby;
-use crate::planner::stored::plan_state::NodeState;
 
 /// The longest message of a condition, in bytes.
 const MAX_MESSAGE: usize = 2048;
@@ -53,19 +51,18 @@ pub fn of(
     status: &DrainPlanStatus,
     old: &[Condition],
     expected: Option<&ExpectedCourse>,
-    unfinished: &[Text],
     now: Timestamp,
 ) -> Vec<Condition> {
     let generation = draft.plan.metadata.generation;
     let conditions = [
-        Some(ready(draft, status, expected, unfinished)),
+        Some(ready(draft, status, expected)),
         reconciling(draft, status),
         stalled(draft, status),
         Some(drain_blocked(status)),
         window_open(draft, expected),
         nodes_healthy(draft),
         checks_passed(draft),
-        preflight_passed(draft),
+        preflight_passed(draft, status),
     ];
     let conditions = conditions.into_iter().flatten().map(|new| {
         let status = if new.status { "True" } else { "False" };
@@ -88,12 +85,7 @@ pub fn are_stored(stored: &[Condition], new: &[Condition]) -> bool {
     new.iter().all(|condition| stored.contains(condition)) && stored.iter().all(stays)
 }
 
-fn ready(
-    draft: &PlanDraft<'_>,
-    status: &DrainPlanStatus,
-    expected: Option<&ExpectedCourse>,
-    unfinished: &[Text],
-) -> NewCondition {
+fn ready(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&ExpectedCourse>) -> NewCondition {
     if let Some(Standby { reason, message, .. }) = standby(draft, status) {
         let last = status.last_run.as_ref().map(|last| messages::between_runs(last, None));
         let needs = status.needs.as_ref().map(ToString::to_string);
@@ -105,9 +97,9 @@ fn ready(
         return NewCondition { type_: condition::READY, status: completed, reason, message };
     }
     let (reason, message) = match (status.phase, &draft.findings.stalled) {
-        (Some(PlanPhase::Suspended), _) => ("Suspended", suspended(status, unfinished)),
-        (_, Some(Stall(reason, message))) => (reason.as_str(), message.whole()),
-        _ if draft.is_preflight() => ("PreflightOnly", summary::preflight(draft)),
+        (Some(PlanPhase::Suspended), _) => ("Suspended", join([counts(status), summary::of_present(status)])),
+        (_, Some(stall)) => (stall.0.as_str(), why_stalled(stall, status)),
+        _ if draft.is_preflight() => ("PreflightOnly", summary::preflight(draft, status)),
         (Some(PlanPhase::Scheduled), None) => ("AwaitingWindow", progress(draft, status, expected)),
         _ => (activity(draft, status), progress(draft, status, expected)),
     };
@@ -153,47 +145,27 @@ fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, Stri
                 draft.findings.window.next_opens().filter(|_| !(is_new && is_broken)),
             )
         }
-        _ if completed
-            || status.node_counts.as_ref().is_none_or(|counts| counts.failed + counts.pending == 0) =>
-        {
-            result_message(draft, status, completed)
-        }
-        _ => {
-            let has_unstarted = status.node_counts.as_ref().is_some_and(|counts| counts.pending > 0);
-            join([
-                result_message(draft, status, completed),
-                remedies::retry_run(
-                    draft.plan,
-                    has_unstarted && !draft.state.nodes.values().any(NodeState::maintenance_failed),
-                    &[],
-                )
-                .to_string(),
-            ])
-        }
+        _ => result_message(draft, status),
     };
     Some((completed, message))
 }
 
 /// Returns the message about a run that has ended.
-pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus, completed: bool) -> String {
-    if completed {
-        return join([counts(status), summary::kept_out(draft), summary::warnings(draft)]);
-    }
-    let pending = closed::summary(draft);
-    // Without a failed or a pending node, nothing else says why the plan has failed.
-    let ending = draft
-        .findings
-        .ending
-        .clone()
-        .filter(|_| pending.is_empty() && draft.state.count(NodePhase::Failed) == 0);
-    join([
-        counts(status),
-        summary::failed(status),
-        summary::kept_out(draft),
-        pending,
-        ending.unwrap_or_default().whole(),
-        summary::warnings(draft),
-    ])
+pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> String {
+    let told = problems::of_ended_run(draft.plan, status);
+    // A failed node does not say why the run has left the other ones.
+    let pending = status.node_counts.as_ref().map_or(0, |counts| counts.pending);
+    let is_untold = pending > 0 && !told.iter().any(|it| it.has(NodeReason::PlanEnded));
+    let ending = draft.findings.ending.as_ref().filter(|_| is_untold);
+    let ending = ending.map(|why| format!("{} not started: {why}", messages::count(pending, "node")));
+    join([counts(status), ending.unwrap_or_default(), summary::line(&told)])
+}
+
+/// Returns the errors that stall the plan.
+fn why_stalled(Stall(reason, message): &Stall, status: &DrainPlanStatus) -> String {
+    let errors = summary::line(status.problems().iter().filter(|it| it.is_error() && !it.foreseen));
+    let is_untold = errors.is_empty() || *reason == StallReason::AllBlocked;
+    join([if is_untold { message.whole() } else { String::new() }, errors])
 }
 
 /// Absent while only a person can help: tools read this condition before `Stalled`.
@@ -221,7 +193,7 @@ fn activity(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> &'static str {
 fn stalled(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<NewCondition> {
     let (reason, message) = match (result(draft, status), &draft.findings.stalled) {
         (Some((false, message)), _) => ("Failed", message),
-        (None, Some(Stall(reason, message))) => (reason.as_str(), message.whole()),
+        (None, Some(stall)) => (stall.0.as_str(), why_stalled(stall, status)),
         (Some((true, _)), _) | (None, None) => return None,
     };
     Some(NewCondition { type_: condition::STALLED, status: true, reason, message })
@@ -239,8 +211,8 @@ fn window_open(draft: &PlanDraft<'_>, expected: Option<&ExpectedCourse>) -> Opti
             draft.findings.window.only_exclusions,
             draft.findings.window.next_opens(),
         );
-        let expected = expected.and_then(messages::expected_course);
-        (false, "Closed", join([closed.whole(), expected.unwrap_or_default()]))
+        let expected = expected.and_then(|course| messages::expected_course(draft.name(), course));
+        (false, "Closed", join([closed.whole(), expected.unwrap_or_default().whole()]))
     };
     Some(NewCondition { type_: condition::WINDOW_OPEN, status, reason, message })
 }
@@ -294,7 +266,7 @@ fn drain_blocked(status: &DrainPlanStatus) -> NewCondition {
 }
 
 /// Absent until a preflight is complete. True if all nodes exist, were checked, and nothing blocks them for good or needs repair.
-fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
+fn preflight_passed(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<NewCondition> {
     if !draft.is_preflight()
         || draft.findings.stalled.is_some()
         || draft.notes.preflight != Preflight::Complete
@@ -305,7 +277,7 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
     // The pods of nodes that another plan holds are not checked.
     let has_unchecked =
         draft.waiting.holds.values().any(|hold| hold.scope != Scope::Turn && !hold.reason.needs_no_drain());
-    let (status, reason) = if has_blocked {
+    let (has_passed, reason) = if has_blocked {
         (false, "NodesBlocked")
     } else if !draft.targets.selection.missing.is_empty() {
         (false, "NodesMissing")
@@ -313,22 +285,22 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
         (false, "RepairNeeded")
     } else if checks::failing(draft).is_some() || draft.findings.hooks.template.is_some() {
         (false, "ChecksNotPassing")
-    } else if draft.state.warnings.iter().any(crate::api::PlanWarning::foresees_failure) {
+    } else if status.warnings.iter().any(PlanWarning::foresees_failure) {
         (false, "SetUpIncomplete")
     } else if has_unchecked {
         (false, "NodesNotChecked")
     } else {
         (true, "NothingBlocks")
     };
-    let mut message = summary::preflight(draft);
-    if status {
+    let mut message = summary::preflight(draft, status);
+    if has_passed {
         message.extend([
             "; a preflight cannot know ",
             NOT_FORESEEN,
             "; kubectl drainplan forecast checks that all of them find room",
         ]);
     }
-    Some(NewCondition { type_: condition::PREFLIGHT_PASSED, status, reason, message })
+    Some(NewCondition { type_: condition::PREFLIGHT_PASSED, status: has_passed, reason, message })
 }
 
 fn counts(status: &DrainPlanStatus) -> String {
@@ -344,30 +316,8 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
         .map(|why| format!("the plan ends: {}", why.whole()))
         .unwrap_or_default();
     let declined = expected.and_then(|course| course.declined.as_ref());
-    // After the last node, no pending node says what the plan waits for.
-    let last_check = draft.findings.hooks.awaited.clone().filter(|_| draft.pending_nodes().next().is_none());
-    let last_canary = draft.findings.canary.as_ref().filter(|_| draft.pending_nodes().next().is_none());
-    let gives_up = checks::deadline(draft).filter(|_| checks::failing(draft).is_some());
-    let gives_up =
-        gives_up.map(|at| format!("the plan fails at {} (timeouts.checks)", messages::instant(at)));
     let no_end = declined.map(|why| format!("no ETA: {why}")).unwrap_or_default();
-    join([
-        ending,
-        counts(status),
-        summary::in_progress(status),
-        closed::summary(draft),
-        last_check.or(draft.findings.hooks.last_job.clone()).unwrap_or_default().whole(),
-        last_canary.map(|why| messages::awaiting_canary(&[], Some(why))).unwrap_or_default().whole(),
-        gives_up.unwrap_or_default(),
-        summary::warnings(draft),
-        no_end,
-    ])
-}
-
-fn suspended(status: &DrainPlanStatus, unfinished: &[Text]) -> String {
-    let left = (!unfinished.is_empty())
-        .then(|| format!("kept cordoned with an unfinished maintenance: {}", list(unfinished)));
-    join(["suspended".to_owned(), counts(status), summary::in_progress(status), left.unwrap_or_default()])
+    join([ending, counts(status), summary::of_present(status), no_end])
 }
 
 fn join<const N: usize>(parts: [String; N]) -> String {

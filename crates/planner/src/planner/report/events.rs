@@ -1,14 +1,14 @@
 //! Events. They follow from the old and the new status alone, so there is an event exactly when something has changed.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::conditions::ENDING;
 use super::team_events::{self, holds_up};
 use crate::api::{
     CheckStatus, DrainPlanStatus, JobPhase, JobStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook,
-    PlanPhase, PlanWarning, Reason, StallReason, StoppingNode, SurgedDeployment, WaitingPod, WarningReason,
-    condition,
+    PlanPhase, PlanWarning, Problem, Reason, StallReason, StoppingNode, SurgedDeployment, WaitingPod,
+    WarningReason, condition,
 };
 use crate::cluster::Node;
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
@@ -54,7 +54,7 @@ pub fn between(plan: &str, old: Option<&DrainPlanStatus>, new: &DrainPlanStatus)
 /// Returns the events about a node that stays cordoned after maintenance.
 #[must_use]
 pub fn left_cordoned(plan: &str, node: &Node) -> Vec<PlanEvent> {
-    let note = messages::left_cordoned(&node.name, plan, &node.ready);
+    let note = messages::left_cordoned(&node.name, plan, &node.ready).whole();
     on_plan_and_node(&node.name, &node.uid, (Severity::Warning, "NodeLeftCordoned", "KeepCordoned"), &note)
 }
 
@@ -98,7 +98,7 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
     {
         events.extend(of_phase(new, phase));
     }
-    events.extend(new.warnings.iter().filter_map(|warning| of_warning(old, warning)));
+    events.extend(of_warnings(old, new));
     for (before, now) in [(of_stall(old), of_stall(new)), (of_idling(old), of_idling(new))] {
         if let Some(now) = now
             && before.is_none_or(|before| before.reason != now.reason || is_other_stop(old, new))
@@ -144,19 +144,24 @@ fn of_phase(status: &DrainPlanStatus, phase: PlanPhase) -> Option<PlanEvent> {
     Some(on_plan(severity, reason, action, ready.map(|ready| ready.message.clone()).unwrap_or_default()))
 }
 
-/// Returns the event for a warning, unless the old status has it. The numbers of a rehearsal change with the cluster, and are no news.
-fn of_warning(old: &DrainPlanStatus, warning: &PlanWarning) -> Option<PlanEvent> {
-    if old
-        .warnings
-        .iter()
-        .any(|old| old == warning || (warning.is_of_rehearsal() && old.reason == warning.reason))
-    {
-        return None;
-    }
-    let reason = WarningReason::parse(&warning.reason)?;
-    // Warning events are forwarded as alerts, and a slower order is no fault.
-    let severity = if reason == WarningReason::FasterOrder { Severity::Normal } else { Severity::Warning };
-    Some(on_plan(severity, reason.as_str(), "Drain", warning.message.clone()))
+/// Returns the events for the new warnings. The numbers and nodes of a rehearsal change with the cluster, and are no news.
+fn of_warnings(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
+    let had = |reason: &str| old.warnings.iter().any(|it| it.reason == reason);
+    let mut known: BTreeSet<_> =
+        old.run_problems.iter().chain(old.problems()).map(Problem::identity).collect();
+    // An early release has stored only the sentences.
+    let listed =
+        new.run_problems.iter().chain(new.problems()).filter(|it| old.problems.is_some() || !had(&it.reason));
+    let present = listed.filter(|it| known.insert(it.identity())).map(Problem::to_warning);
+    let foreseen = new.warnings.iter().filter(|it| it.is_of_rehearsal() && !had(&it.reason)).cloned();
+    let event = |warning: PlanWarning| {
+        let reason = WarningReason::parse(&warning.reason)?;
+        // Warning events are forwarded as alerts, and a slower order is no fault.
+        let severity =
+            if reason == WarningReason::FasterOrder { Severity::Normal } else { Severity::Warning };
+        Some(on_plan(severity, reason.as_str(), "Drain", warning.message))
+    };
+    present.filter(|it| !it.is_of_rehearsal()).chain(foreseen).filter_map(event).collect()
 }
 
 fn of_stall(status: &DrainPlanStatus) -> Option<PlanEvent> {

@@ -2,6 +2,7 @@
 
 mod blockers;
 pub mod changes;
+mod columns;
 pub mod conditions;
 pub mod counts;
 pub mod events;

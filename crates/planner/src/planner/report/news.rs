@@ -5,10 +5,11 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::events::recovered;
 use super::notice::{Notice, done_nodes, end_of_run, start_of_run};
-use super::problems::failures::{by_cause, unexplained};
+use super::problems::of_ended_run;
 use crate::api::{
     DrainPlan, DrainPlanStatus, ImpactKind, NeedState, NodePhase, NodeReason, PlanPhase, Problem,
-    ProblemSeverity, ReportedProblem, StallReason, WarningReason,
+    ProblemReason, ProblemSeverity, ReportedProblem, StallReason, StopEnd, StoppingNode, WarningReason,
+    after,
 };
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::messages;
@@ -21,6 +22,8 @@ const FLAPPING: SignedDuration = SignedDuration::from_mins(30);
 /// After this time the same failure is news again: its cause may have ended and returned between two runs, or the message was lost.
 /// It is less than a week, so that each weekly window has its message.
 const REMINDER: SignedDuration = SignedDuration::from_hours(6 * 24);
+/// A failure reaches the record of its node within this time after the end of its run.
+const RECORDING: SignedDuration = SignedDuration::from_mins(1);
 /// The causes of a node that is not Ready, and of a run whose drains have failed.
 const DEAD: &str = "NotReady";
 const FAILED: &str = "Failed";
@@ -121,10 +124,18 @@ pub fn notices(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent])
     news.retain(|candidate| {
         let before = new.len();
         new.retain(|problem| !candidate.problems.contains(&(problem.node.clone(), problem.cause.clone())));
-        candidate.is_progress || new.len() < before
+        (candidate.is_progress || new.len() < before) && !candidate.told.is_empty()
     });
     let best = news.iter().filter_map(|candidate| candidate.rank).min();
     news.retain(|candidate| candidate.rank.is_none() || candidate.rank == best);
+    // What one rehearsal has found is one event.
+    news.dedup_by(|next, first| {
+        let is_same_event = next.verb == first.verb && next.rank.is_none();
+        if is_same_event {
+            first.told.append(&mut next.told);
+        }
+        is_same_event
+    });
     start(plan, status).into_iter().chain(news.into_iter().map(|it| Notice::new(it.verb, it.told))).collect()
 }
 
@@ -140,7 +151,7 @@ fn start(plan: &DrainPlan, status: &DrainPlanStatus) -> Option<Notice> {
     if plan.spec.is_standing() && is_retry(status) {
         return None;
     }
-    Some(Notice::new("has started", vec![start_of_run(status)?]))
+    Some(Notice::new("has started", vec![start_of_run(plan, status)?]))
 }
 
 /// Whether all nodes of a run have needed the plan since before a failure.
@@ -289,10 +300,24 @@ fn of_event(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Ve
         (Subject::Plan, reason) if reason == NodeReason::NodeNotReady.as_str() && event.action == "Skip" => {
             dead_nodes(status, event)
         }
+        (Subject::Plan, reason)
+            if reason == StallReason::NodeNotBack.as_str() && is_stop_of_failed_run(plan, status) =>
+        {
+            Some(Candidate {
+                rank: None,
+                verb: "is stalled",
+                told: Vec::new(),
+                is_progress: false,
+                problems: vec![(String::new(), reason.to_owned())],
+            })
+        }
         (Subject::Plan, reason) if status.stalled_reason() == Some(reason) => Some(Candidate {
             rank: (reason == StallReason::AllBlocked.as_str()).then_some(1),
             verb: "is stalled",
-            told: errors(status).chain(with_reason(status, "KeptOut")).cloned().collect(),
+            told: errors(status)
+                .chain(with_reason(status, ProblemReason::KeptOut.as_str()))
+                .cloned()
+                .collect(),
             // The same stall has a second event only if other nodes cause it.
             is_progress: plan.status.as_ref().and_then(DrainPlanStatus::stalled_reason) == Some(reason),
             problems: vec![(String::new(), reason.to_owned())],
@@ -304,6 +329,22 @@ fn of_event(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Ve
         _ => None,
     };
     Vec::from_iter(candidate)
+}
+
+/// Whether a stall begins only for nodes that the message about the end of the run has named.
+fn is_stop_of_failed_run(plan: &DrainPlan, status: &DrainPlanStatus) -> bool {
+    let Some(run) = status.ended_run() else { return false };
+    let has_failed_in_run = |stop: &StoppingNode| {
+        let failed =
+            status.nodes.iter().find(|node| node.name == stop.name && node.phase == NodePhase::Failed);
+        let reason = failed.and_then(|node| NodeReason::parse(node.reason.as_deref()?));
+        reason.is_some_and(NodeReason::is_failed_maintenance)
+            && stop.failed_at.0 <= after(run.finished_at.0, RECORDING)
+            && stop.ends_by != StopEnd::Acceptance.as_str()
+    };
+    plan.status.as_ref().and_then(DrainPlanStatus::stalled_reason) != status.stalled_reason()
+        && !status.stopped_by.is_empty()
+        && status.stopped_by.iter().all(has_failed_in_run)
 }
 
 /// Returns the message about a wait. Each budget and each check gets its own.
@@ -342,19 +383,20 @@ fn dead_nodes(status: &DrainPlanStatus, event: &PlanEvent) -> Option<Candidate> 
 fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<Candidate> {
     let counts = status.node_counts.as_ref().filter(|counts| counts.total > 0)?;
     let reasons = || status.nodes.iter().filter_map(|node| NodeReason::parse(node.reason.as_deref()?));
-    let is_told = |it: &&Problem| it.severity != ProblemSeverity::Info && !it.foreseen;
-    let mut told: Vec<Problem> = status.problems().iter().filter(is_told).cloned().collect();
+    let mut told = of_ended_run(plan, status);
     let mut problems = Vec::new();
     let verb = if event.reason == FAILED {
         let has_broken_node = reasons().any(NodeReason::is_failed_maintenance);
         if plan.spec.is_standing() && !has_broken_node {
             problems = failures(status);
         }
-        // A status leaves out a failure whose cause has ended, or is foreseen for the next run.
-        let mut untold = by_cause(plan, true, unexplained(status, &told));
-        untold.retain(|new| told.iter().all(|it| (&it.reason, &it.objects) != (&new.reason, &new.objects)));
-        told.append(&mut untold);
-        told.sort_by_key(|it| !it.is_error());
+        // The stop that follows has no message of its own.
+        if let Some(worst) = told
+            .first_mut()
+            .filter(|it| has_broken_node && plan.spec.repeats() && !it.has(StallReason::NodeNotBack))
+        {
+            worst.message.remedies.push(messages::remedies::retry_node(plan));
+        }
         told.extend(done_nodes(status));
         "has failed"
     } else if reasons().any(|reason| reason == NodeReason::SignalReturned) {

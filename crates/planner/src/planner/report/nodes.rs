@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::api::{
     DrainPlan, DrainPlanStatus, Message, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, Problem,
-    Reason, StallReason, WaitFor, WarningReason, compose, condition, names,
+    ProblemReason, Reason, StallReason, WaitFor, WarningReason, compose, condition, names,
 };
 use crate::cluster::{Cluster, Node};
 use crate::planner::cordon::report::CordonedNode;
@@ -42,6 +42,15 @@ pub struct NodeReport {
     patched_at: Option<Timestamp>,
 }
 
+/// The work that a node waits for.
+#[derive(Debug, Clone, Copy)]
+pub struct NeededWork<'a> {
+    pub work: WaitFor,
+    /// The plan that would take the node next.
+    pub plan: Option<&'a str>,
+    pub since: Option<Timestamp>,
+}
+
 /// The last work on a node.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -52,6 +61,9 @@ pub struct LastMaintenance {
     pub wait_for: Option<WaitFor>,
     pub result: String,
     pub kernel_before: String,
+    /// Who has asked for the plan, and why.
+    pub requested_by: Option<String>,
+    pub reason: Option<String>,
 }
 
 /// The last maintenance of a node that has failed.
@@ -121,8 +133,13 @@ impl<'a> Audit<'a> {
     /// `plans` is `None` if they could not be read.
     #[must_use]
     pub fn new(plans: Option<&'a [DrainPlan]>, now: Timestamp) -> Self {
+        Self { all: plans, ..Self::of_needs(plans.into_iter().flatten(), now) }
+    }
+
+    /// Returns an audit that is only asked for [`Self::need`].
+    pub fn of_needs(plans: impl IntoIterator<Item = &'a DrainPlan>, now: Timestamp) -> Self {
         let mut coming = Vec::new();
-        for plan in plans.into_iter().flatten() {
+        for plan in plans {
             if plan.has_ended()
                 || plan.spec.preflight_only
                 || !plan.spec.has_maintenance()
@@ -139,7 +156,25 @@ impl<'a> Audit<'a> {
             coming.push(ComingPlan { plan, selects: Box::new(matcher(&plan.spec.nodes)), opens });
         }
         coming.sort_by_key(|it| (it.plan.spec.suspend, it.opens));
-        Self { plans: coming, all: plans, agents: None }
+        Self { plans: coming, all: None, agents: None }
+    }
+
+    /// Returns the work that a node waits for. That is a reboot if its machine asks for one, even if no plan would do it.
+    #[must_use]
+    pub fn need(&self, node: &Node) -> Option<NeededWork<'a>> {
+        let mut plans = self.plans.iter().filter(|it| (it.selects)(node));
+        let asks_for_reboot = node.labels.get(names::REBOOT_REQUIRED).is_some();
+        let (next, work) = if asks_for_reboot {
+            (
+                plans.find(|it| it.plan.spec.wait_for() != WaitFor::Upgrade && it.would_take(node)),
+                WaitFor::Reboot,
+            )
+        } else {
+            let next = plans.find(|it| it.is_needed_by(node))?;
+            (Some(next), next.plan.spec.wait_for())
+        };
+        let since = reboot_required_since(node).or_else(|| next?.needed_since(node));
+        Some(NeededWork { work, plan: next.and_then(|it| it.plan.metadata.name.as_deref()), since })
     }
 
     /// Adds the pods of the reboot component. Without them, nothing says whether a node lacks its label because it needs no reboot.
@@ -218,7 +253,10 @@ impl<'a> Audit<'a> {
                 .map(|message| Blocker::new("RecordUnreadable", message))
         } else if failure.is_some() && Claim::on(node).is_none() {
             failure
-        } else if let Some((_, problem)) = self.told(node, WarningReason::WatchedNodeUnhealthy.as_str()) {
+        } else if let Some((_, problem)) = self
+            .told(node, WarningReason::WatchedNodeUnhealthy.as_str())
+            .or_else(|| self.told(node, ProblemReason::NodeUnhealthy.as_str()))
+        {
             Some(Blocker::of("Unhealthy", problem.clone()))
         } else if let Some(since) = record.as_ref().and_then(|record| record.watch()?.unhealthy_since) {
             let message = compose!(
@@ -264,6 +302,8 @@ fn last_maintenance(record: &NodeRecord) -> Option<LastMaintenance> {
         wait_for: record.kind,
         result: record.result.map_or_else(|| "InProgress".to_owned(), |result| format!("{result:?}")),
         kernel_before: record.before.kernel.clone(),
+        requested_by: record.requester.as_ref().and_then(|it| it.user.clone()),
+        reason: record.requester.as_ref().and_then(|it| it.reason.clone()),
     })
 }
 
@@ -297,7 +337,7 @@ impl ComingPlan<'_> {
     }
 
     fn has_done(&self, node: &Node) -> bool {
-        self.plan.status.as_ref().is_some_and(|status| status.more_done.contains(&node.name))
+        self.plan.status.as_ref().is_some_and(|status| status.more_done.has(&node.name))
             || self.listed(node).is_some_and(|listed| listed.phase == NodePhase::Done)
     }
 
@@ -384,10 +424,15 @@ impl ComingPlan<'_> {
                 None => was_done
                     .then(|| compose!(", because a standing plan maintains a node at most once in 24 hours")),
             };
-            return Some(Blocker::new(
-                &format!("{:?}", need.state),
-                compose!("{}{}", messages::need_is_held(need), cause),
-            ));
+            let reason = format!("{:?}", need.state);
+            let mut blocker = Blocker::new(&reason, compose!("{}{}", messages::need_is_held(need), cause));
+            // The nodes of one run share a line.
+            blocker.problem = if was_done && withdrawn.is_none() {
+                Problem::warning(&reason, "a standing plan maintains a node at most once in 24 hours")
+            } else {
+                blocker.problem.on([&node.name])
+            };
+            return Some(blocker);
         }
         if let Some(cordoned) = CordonedNode::of(node).filter(|_| self.plan.spec.repeats()) {
             return Some(Blocker::new(cordoned.reason, cordoned.message));
@@ -404,9 +449,19 @@ impl ComingPlan<'_> {
         {
             return Some(Blocker::new(reason, message));
         }
-        let next = status.waiting_for.as_ref().filter(|next| next.reason != NodeReason::Blocked.as_str())?;
-        // The wait for a slot that the plan uses itself is no problem, and its finished sentence may have a command.
         let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).count();
+        let Some(next) =
+            status.waiting_for.as_ref().filter(|next| next.reason != NodeReason::Blocked.as_str())
+        else {
+            let reason = NodeReason::AwaitingSlot.as_str();
+            let message = compose!(
+                "plan {} has other nodes in progress, and its run does not have this one",
+                self.name()
+            );
+            return (in_progress > 0 && listed.is_none())
+                .then(|| Blocker::of(reason, Problem::info(reason, message)));
+        };
+        // The wait for a slot that the plan uses itself is no problem, and its finished sentence may have a command.
         let awaits_slot =
             next.reason == NodeReason::AwaitingSlot.as_str() && status.problems.is_some() && in_progress > 0;
         let finished = if awaits_slot { &messages::awaiting_slot(in_progress) } else { &next.message };

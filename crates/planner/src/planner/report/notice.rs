@@ -2,6 +2,7 @@
 
 use crate::api::words::{count, span};
 use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeStatus, Problem, compose};
+use crate::planner::stored::record::Requester;
 
 /// How many bytes the names of nodes may have at the end of a run. They fill one line of a message.
 const MAX_NAMES: usize = 360;
@@ -24,8 +25,8 @@ impl Notice {
     }
 }
 
-/// Says which nodes a run will take.
-pub fn start_of_run(status: &DrainPlanStatus) -> Option<Problem> {
+/// Says which nodes a run will take, and who or what has asked for that.
+pub fn start_of_run(plan: &DrainPlan, status: &DrainPlanStatus) -> Option<Problem> {
     let summary = format!("{} to drain", count(status.node_counts.as_ref()?.total, "node"));
     let due: Vec<_> = status
         .needs
@@ -33,7 +34,8 @@ pub fn start_of_run(status: &DrainPlanStatus) -> Option<Problem> {
         .flat_map(|needs| &needs.nodes)
         .filter(|need| need.state <= NeedState::Due)
         .collect();
-    let text = due.first().map(|need| format!("node {} needs the plan for its {}", need.name, need.cause));
+    let need = due.first().map(|need| format!("node {} needs the plan for its {}", need.name, need.cause));
+    let text = Requester::of(plan).map(|requester| requester.to_string()).or(need);
     Some(
         Problem::info("Running", text.unwrap_or_default())
             .titled(summary)

@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, Problems, SurgedDeployment};
+use crate::api::{
+    DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, Problem, Problems, SurgedDeployment,
+};
 use crate::planner::messages;
 use crate::planner::node_record::daemon_pods;
 use crate::planner::pods::moved_owners;
@@ -149,6 +151,7 @@ fn size(status: &DrainPlanStatus) -> usize {
         status.reported.iter().map(|problem| 2 * UID + problem.node.len() + problem.cause.len()).sum();
     CONDITIONS
         + Problems::MAX_BYTES
+        + status.run_problems.iter().map(Problem::size).sum::<usize>()
         + reported
         + needs
         + maintained

@@ -11,11 +11,11 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::counts::{self, number};
-use super::{blockers, conditions, history, problems, size_limit};
+use super::{blockers, columns, conditions, history, problems, size_limit};
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, Message, Needs, NodePhase, NodeReason, NodeStage,
-    NodeStatus, PlanPhase, Problem, Problems, Reason, StallReason, WaitingFor, WaitingPod, WarningReason,
-    compose, condition, names,
+    NodeStatus, PlanPhase, Problem, ProblemReason, Problems, Reason, StallReason, WaitingFor, WaitingPod,
+    WarningReason, compose, condition, names,
 };
 use crate::cluster::Text;
 use crate::explain::Wait;
@@ -74,6 +74,7 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
         observed_generation,
         expected_end: None,
         waiting_for: None,
+        columns: None,
         ..old.clone()
     };
     let previous = PreviousStatus::of(old);
@@ -105,8 +106,10 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
         }
     }
     let node_domain = old.problems.as_ref().map(|old| old.node_domain.clone()).unwrap_or_default();
-    status.problems =
-        Some(Problems { node_domain, ..Problems::worst_of(vec![Problem::info("Deleting", message)]) });
+    status.problems = Some(Problems {
+        node_domain,
+        ..Problems::worst_of(vec![Problem::info(ProblemReason::Deleting, message)])
+    });
     status
 }
 
@@ -121,7 +124,8 @@ fn after_end(draft: &PlanDraft<'_>) -> Option<DrainPlanStatus> {
     // Its workloads may still recover, or fail to.
     if status.moved.iter().any(|owner| owner.finished_at.is_some()) {
         status.moved = moved_owners::sorted(&draft.state.moved);
-        status.warnings.clone_from(&draft.state.warnings);
+        status.warnings.retain(|warning| warning.reason != WarningReason::WorkloadNotBack.as_str());
+        status.warnings.extend(draft.notes.problems.iter().map(Problem::to_warning));
         let listed = &mut status.problems.get_or_insert_default().items;
         listed.retain(|problem| problem.reason != WarningReason::WorkloadNotBack.as_str());
         listed.extend(draft.notes.problems.iter().cloned().map(Problem::bounded));
@@ -136,8 +140,14 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     let old = draft.plan.status.as_ref().unwrap_or(&none);
     let nodes = listed_nodes(draft, ctx, old);
     let is_checked = draft.findings.hooks.awaited.is_none() || checks::failing(draft).is_none();
-    // Nobody knows when a check will pass again.
-    let expected = if is_checked { expected_course(draft, ctx) } else { None };
+    // Nobody knows when a check will pass again, or when a node recovers.
+    let is_unhealthy =
+        |it: &Problem| it.has(ProblemReason::NodeUnhealthy) || it.has(WarningReason::WatchedNodeUnhealthy);
+    let expected = if is_checked && !draft.notes.problems.iter().any(is_unhealthy) {
+        expected_course(draft, ctx)
+    } else {
+        None
+    };
     let mut status = DrainPlanStatus {
         observed_generation: draft.plan.metadata.generation,
         phase: Some(phase(draft)),
@@ -151,7 +161,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         missing_nodes: draft.state.missing.iter().cloned().collect(),
         waiting_for: waiting_for(draft),
         control_plane_members: draft.state.control_plane_members,
-        warnings: draft.state.warnings.clone(),
+        warnings: problems::as_warnings(draft),
+        run_problems: draft.state.warnings.clone(),
         impact: draft.notes.foreseen.impact.clone(),
         would_block: draft.notes.foreseen.causes.clone(),
         stopped_by: blockers::stopped_by(draft),
@@ -195,13 +206,13 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     let rejoining = draft.plan.spec.leave_load_balancers().unwrap_or_default();
     size_limit::apply(&mut status, ctx.settings.listed_done, rejoining);
     status.pod_counts = Some(counts::pods(draft, &status.nodes));
+    status.problems = Some(problems::of(draft, ctx, &status));
     if draft.repeats() {
         status.last_run = ended_run(draft, &status).or(status.last_run);
     }
     status.earlier_runs = history::earlier_runs(old, status.last_run.as_ref());
-    let unfinished = ctx.found.unfinished.get(draft.name()).map_or(&[][..], Vec::as_slice);
-    status.conditions = conditions::of(draft, &status, &old.conditions, expected, unfinished, ctx.now);
-    status.problems = Some(problems::of(draft, ctx, &status));
+    status.conditions = conditions::of(draft, &status, &old.conditions, expected, ctx.now);
+    status.columns = columns::of(draft, &status);
     status
 }
 
@@ -292,7 +303,8 @@ fn between_runs(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status.missing_nodes = draft.state.missing.iter().cloned().collect();
     status.suspended_at = suspended_at(draft, &status, now);
     status.checks = check_results(draft);
-    status.warnings.clone_from(&draft.state.warnings);
+    status.warnings = problems::as_warnings(draft);
+    status.run_problems.clone_from(&draft.state.warnings);
     status.moved = moved_owners::sorted(&draft.state.moved);
     status.phase = Some(phase(draft));
     status.impact.clone_from(&draft.notes.foreseen.impact);
@@ -304,13 +316,14 @@ fn between_runs(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status.next_window = next_window(draft);
     status.needs = needs(draft);
     status.waiting_for = waiting_for(draft);
-    status.conditions = conditions::of(draft, &status, &status.conditions, None, &[], now);
+    status.problems = Some(problems::of(draft, ctx, &status));
+    status.conditions = conditions::of(draft, &status, &status.conditions, None, now);
     if !problems::failures::lasts(draft, ctx, &status) {
         status
             .conditions
             .retain(|found| found.type_ != condition::STALLED || StallReason::parse(&found.reason).is_some());
     }
-    status.problems = Some(problems::of(draft, ctx, &status));
+    status.columns = columns::of(draft, &status);
     status
 }
 
@@ -325,7 +338,7 @@ fn ended_run(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<LastRun>
         node_counts: status.node_counts.clone().unwrap_or_default(),
         pods_evicted: status.pod_counts.as_ref().map_or(0, |counts| counts.evicted),
         stopped: draft.findings.stops.iter().any(Stop::stalls),
-        message: conditions::result_message(draft, status, phase == PlanPhase::Completed),
+        message: conditions::result_message(draft, status),
     })
 }
 

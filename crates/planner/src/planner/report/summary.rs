@@ -1,77 +1,43 @@
-//! One line about many nodes. The complete text is in the status of each node.
+//! The messages of conditions: some numbers, and then the problems of the status.
 
-use std::borrow::Cow;
-
-use crate::api::{
-    DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, OnNodeTimeout, PlanWarning, WarningReason,
-    compose,
-};
+use crate::api::{DrainPlanStatus, ImpactKind, NodeReason, Problem};
 use crate::cluster::Text;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::gates::{checks, closed};
 use crate::planner::messages;
-use crate::planner::messages::groups::{MAX_GROUPS, group};
-use crate::planner::stored::plan_state::NodeState;
 
-/// Says which risks the plan takes.
-pub fn warnings(draft: &PlanDraft<'_>) -> String {
-    let warnings = draft.state.warnings.iter().filter(|warning| !warning.is_of_rehearsal()).take(MAX_GROUPS);
-    let describe = |warning: &PlanWarning| {
-        let is_hint = warning.reason == WarningReason::FasterOrder.as_str();
-        format!("{}: {}", if is_hint { "hint" } else { "warning" }, warning.message)
-    };
-    warnings.map(describe).collect::<Vec<_>>().join("; ")
-}
+/// The bytes of one problem, and of all of them. A condition has 2,048.
+const MAX_PROBLEM: usize = 700;
+const MAX_PROBLEMS: usize = 1500;
 
-/// Names the nodes that this run of a standing plan keeps cordoned, as its spec says.
-pub fn kept_out(draft: &PlanDraft<'_>) -> String {
-    let names: Vec<&str> = kept_out_by_run(draft).map(|name| &**name).collect();
-    messages::kept_cordoned(&names).unwrap_or_default().whole()
-}
-
-/// Returns these nodes.
-pub fn kept_out_by_run<'d>(draft: &'d PlanDraft<'_>) -> impl Iterator<Item = &'d Text> {
-    let spec = &draft.plan.spec;
-    let is_kept = |state: &NodeState| {
-        state.ended_by(NodeReason::SignalReturned)
-            || (state.was_done() && spec.keeps_nodes_out())
-            || (state.ended_by(NodeReason::TimedOut)
-                && spec.is_standing()
-                && spec.on_node_timeout() == OnNodeTimeout::KeepCordoned)
-    };
-    draft.state.nodes.iter().filter(move |(_, state)| is_kept(state)).map(|(name, _)| name)
-}
-
-/// Says which nodes are in progress.
-pub fn in_progress(status: &DrainPlanStatus) -> String {
-    let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress());
-    group(in_progress.map(|node| (node.name.as_str(), Cow::Owned(messages::in_progress(node)))), 0)
-}
-
-/// Says which nodes have failed, and why.
-pub fn failed(status: &DrainPlanStatus) -> String {
-    let mut failed: Vec<&NodeStatus> =
-        status.nodes.iter().filter(|node| node.phase == NodePhase::Failed).collect();
-    // A broken machine is worse than a drain that has not ended.
-    failed.sort_by_key(|node| node.drained_at.is_none());
-    group(
-        failed.into_iter().map(|node| (node.name.as_str(), Cow::Owned(why_failed(node)))),
-        status.more_failed.len(),
-    )
-}
-
-fn why_failed(node: &NodeStatus) -> Message {
-    let reason = node.reason.as_deref().unwrap_or("Failed");
-    match (node.worst_pod(), &node.message) {
-        (Some(pod), _) => compose!("{reason} ({})", messages::cause_of(pod)),
-        (None, Some(_)) => compose!("{reason}, {}", messages::of_failed_node(node)),
-        (None, None) => reason.into(),
+/// Returns as many problems as fit, in one line. No command is cut.
+pub fn line<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> String {
+    let mut problems = problems.into_iter();
+    let mut line = String::new();
+    while let Some(problem) = problems.next() {
+        let sentence = problem.to_message().line(MAX_PROBLEM);
+        if line.is_empty() {
+            line = sentence;
+        } else if line.len() + sentence.len() <= MAX_PROBLEMS {
+            line = format!("{}; {sentence}", line.trim_end_matches('.'));
+        } else {
+            return format!("{line}; status.problems has {} more", problems.count() + 1);
+        }
     }
+    line
+}
+
+/// Returns the problems of the present in one line.
+pub fn of_present(status: &DrainPlanStatus) -> String {
+    line(present(status))
+}
+
+fn present(status: &DrainPlanStatus) -> impl Iterator<Item = &Problem> {
+    status.problems().iter().filter(|it| !it.foreseen && ImpactKind::parse(&it.reason).is_none())
 }
 
 /// Says what a preflight has found.
-pub fn preflight(draft: &PlanDraft<'_>) -> String {
+pub fn preflight(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> String {
     let free: Vec<&EvictablePods> =
         draft.pods.iter().filter(|(name, _)| draft.passes_preflight(name)).map(|(_, pods)| pods).collect();
     let surged: Vec<String> = free
@@ -119,15 +85,6 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
     if !missing.is_empty() {
         text.extend(["; there is no node ", &messages::list(&missing)]);
     }
-    for warning in draft.state.warnings.iter().filter(|warning| warning.foresees_failure()) {
-        text.extend(["; warning: ", &warning.message]);
-    }
-    let hooks = checks::failing(draft).or(draft.findings.hooks.template.clone().map(|hold| hold.message));
-    for more in [hooks.unwrap_or_default().whole(), closed::summary(draft), warnings(draft)]
-        .iter()
-        .filter(|more| !more.is_empty())
-    {
-        text.extend(["; ", more]);
-    }
-    text
+    let problems = line(present(status).filter(|it| !it.has(NodeReason::PreflightOnly)));
+    if problems.is_empty() { text } else { format!("{text}; {problems}") }
 }

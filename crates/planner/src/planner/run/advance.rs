@@ -1,7 +1,7 @@
 //! The steps of one plan in one decision: everything but the choice of evictions, which all plans share.
 
 use super::{in_progress, plan_end, preflight, prepare, standing, start, targets, warn};
-use crate::api::WarningReason;
+use crate::api::{Problem, WarningReason};
 use crate::planner::context::Context;
 use crate::planner::draft::node_health::NodeHealth;
 use crate::planner::draft::plan::PlanDraft;
@@ -12,7 +12,7 @@ use crate::planner::messages;
 use crate::planner::moves::{operators, owners, surge};
 use crate::planner::pods::moved_owners;
 use crate::planner::stored::plan_state::{KnownPlan, NodeState, PlanState};
-use crate::planner::warnings::{selected_nodes, versions};
+use crate::planner::warnings::{costs, selected_nodes, versions};
 
 /// Advances one plan.
 pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a> {
@@ -85,6 +85,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     finish_up_to_date(draft, ctx);
     operators::retry(known, ctx, &mut draft.state);
     owners::count_evictions(ctx, &mut draft.state);
+    warn::about_cut_off_work(draft, ctx);
 
     // Advance the nodes in progress.
     in_progress::step_nodes(draft, ctx);
@@ -111,6 +112,11 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     plan_end::end(draft, ctx);
     if draft.state.finished.is_some() {
         draft.state.warn_of(selected_nodes::added_later(draft, ctx));
+        draft.state.warn_of(costs::shared_nodes(
+            &draft.state,
+            ctx,
+            ctx.cluster.nodes().map(|node| &*node.name),
+        ));
     }
 }
 
@@ -137,9 +143,7 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             last_success,
             ..PlanState::default()
         };
-        if let Some(warning) = warning {
-            draft.state.warn(WarningReason::NewNodesNeedPlan, warning);
-        }
+        draft.state.warn_of(warning.map(|text| Problem::warning(WarningReason::NewNodesNeedPlan, text)));
     }
 }
 

@@ -68,10 +68,7 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     }
     draft.state.warn_of(versions::before_upgrade(draft, ctx));
     draft.state.warn_of(capacity::check(draft, ctx));
-    for problem in set_up::problems(draft.plan, ctx, &nodes) {
-        draft.state.add_warning(problem.to_warning());
-        draft.notes.problems.push(problem);
-    }
+    draft.notes.problems.extend(set_up::problems(draft.plan, ctx, &nodes));
     if draft.notes.preflight == Preflight::Incomplete && has_result(draft) {
         // Answers of the API server expire, and it is asked again. The last result counts meanwhile.
         draft.notes.preflight = Preflight::Reused;
@@ -163,7 +160,7 @@ pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<Ch
         hold: hold.or_else(can_be_drained)?,
         is_complete: pods.as_ref().is_none_or(|pods| pods.is_complete(ctx.cluster, ctx.memory)),
         warnings: node_start::warnings(draft, ctx, node, pods.as_ref()),
-        impact: impact::of_node(ctx.cluster, &ctx.explainer, &draft.plan.spec, node),
+        impact: impact::of_node(ctx.cluster, &ctx.explainer, &draft.plan.spec, ctx.settings, node),
         pods,
     })
 }

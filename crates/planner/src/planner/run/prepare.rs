@@ -1,7 +1,7 @@
 //! The first steps of a plan, which fill in its findings.
 
 use super::targets;
-use crate::api::{AfterDrain, StallReason, WarningReason};
+use crate::api::{AfterDrain, Problem, StallReason, WarningReason};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
@@ -104,8 +104,8 @@ fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 fn find_stops(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let (found, passed_over) = stops::find(draft, ctx);
     draft.findings.stops = found;
-    draft.state.set_warning(WarningReason::FailurePassedOver, passed_over);
-    draft.set_problem(WarningReason::RecordUnreadable, stops::unreadable_records(draft, ctx));
+    let passed_over = passed_over.map(|text| Problem::warning(WarningReason::FailurePassedOver, text));
+    draft.notes.problems.extend(passed_over.into_iter().chain(stops::unreadable_records(draft, ctx)));
     losses::follow(draft.known, ctx, &mut draft.state);
     if let Some(stop) = stops::of_loss(draft, ctx) {
         draft.findings.stops.insert(0, stop);

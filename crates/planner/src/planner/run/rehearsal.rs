@@ -166,9 +166,9 @@ fn obstacles(
         if found.iter().all(|other| other.cause != cause)
             && counts(&cause, !is_lasting && is_being_moved(ctx, judged))
         {
-            let problem =
-                messages::would_stay(trial.name(), &pod.namespace, &workload_name(ctx.cluster, pod), wait);
-            found.push(Obstacle { cause, problem });
+            let workload = workload_name(ctx.cluster, pod);
+            let problem = messages::would_stay(trial.name(), &pod.namespace, &workload, wait);
+            found.push(Obstacle { cause, workload, problem });
         }
     }
     let hold = &checked.hold;
@@ -188,7 +188,7 @@ fn of_hold(name: &Text, hold: &Hold) -> Obstacle {
     let cause = hold.reason.as_str();
     let is_of_node = matches!(hold.scope, Scope::Unavailable | Scope::Node);
     let message = if is_of_node { messages::of_nodes(&[name], &hold.message) } else { hold.message.clone() };
-    Obstacle { cause: cause.to_owned(), problem: Problem::error(cause, message) }
+    Obstacle { cause: cause.to_owned(), workload: String::new(), problem: Problem::error(cause, message) }
 }
 
 /// Returns a pod as it would be judged when the pods before it have left.
@@ -260,12 +260,12 @@ fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, 
 
 /// Returns each cause with one problem for all its nodes, the most frequent first.
 fn by_cause(blocked: &BTreeMap<Text, Box<[Obstacle]>>) -> Vec<(&str, Problem)> {
-    let mut causes: BTreeMap<&str, (&Problem, Vec<&Text>)> = BTreeMap::new();
+    let mut causes: BTreeMap<&str, (&Obstacle, Vec<&Text>)> = BTreeMap::new();
     for (node, obstacles) in blocked {
-        for Obstacle { cause, problem } in obstacles {
-            let (example, nodes) = causes.entry(cause).or_insert((problem, Vec::new()));
+        for obstacle in obstacles {
+            let (example, nodes) = causes.entry(&obstacle.cause).or_insert((obstacle, Vec::new()));
             // The example must not depend on where its pod runs.
-            *example = std::cmp::min_by_key(*example, problem, |it| it.message.text());
+            *example = std::cmp::min_by_key(*example, obstacle, |it| &it.workload);
             nodes.push(node);
         }
     }
@@ -277,5 +277,5 @@ fn by_cause(blocked: &BTreeMap<Text, Box<[Obstacle]>>) -> Vec<(&str, Problem)> {
             .titled(messages::would_block(example, nodes.len()))
             .on(nodes.iter().take(Problem::MAX_NODES))
     };
-    causes.into_iter().map(|(cause, (example, nodes))| (cause, problem(example, nodes))).collect()
+    causes.into_iter().map(|(cause, (example, nodes))| (cause, problem(&example.problem, nodes))).collect()
 }

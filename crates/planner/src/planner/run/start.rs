@@ -5,14 +5,14 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 
 use super::queue::Queue;
-use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, WarningReason, after, compose};
+use crate::api::{CanaryPhase, JobStep, NodeStage, Problem, StallReason, WarningReason, after, compose};
 use crate::cluster::{Node, Text};
 use crate::planner::cache::last_search::LastSearch;
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::round::Round;
-use crate::planner::gates::{self, closed, signal, slots, window};
+use crate::planner::gates::{self, signal, slots, window};
 use crate::planner::lifecycle::early_reboot;
 use crate::planner::lifecycle::transition::{self, Next};
 use crate::planner::messages;
@@ -214,7 +214,8 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     state.maintenance.inherited_cordon = keepers::as_annotations(node);
     state.maintenance.signal_returned = signal::has_returned(draft, node);
     if state.maintenance.signal_returned {
-        draft.state.warn(WarningReason::SignalReturned, messages::signal_returned(&node.name));
+        let warning = Problem::warning(WarningReason::SignalReturned, messages::signal_returned(&node.name));
+        draft.state.warn_of([warning.on([&node.name])]);
     } else if canaries::is_needed(draft, ctx, &node.name) {
         state.canary = Some(CanaryPhase::Observed);
     }
@@ -325,7 +326,7 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
         fail_pending(draft, ctx);
     } else if best == Ends::ByChange {
         let fate = messages::blocked_nodes_fail(draft.holds().count(), fails_at);
-        let message = compose!("no drain can begin; {}; {}", fate, closed::summary(draft));
+        let message = compose!("no drain can begin; {}", fate);
         draft.stall(StallReason::AllBlocked, message);
     }
 }

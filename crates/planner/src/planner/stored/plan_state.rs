@@ -12,16 +12,13 @@ use super::seconds::as_stored;
 use crate::api::{
     CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobStatus, KubeletVersion, LastRun,
     MaintainedNode, MaintenanceStatus, Message, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage,
-    NodeStatus, PlanPhase, PlanWarning, Predictions, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor,
-    WarningReason, WorseNode, YieldedNode, names,
+    NodeStatus, PlanPhase, PlanWarning, Predictions, Problem, ReturnedPod, SurgedDeployment, UnansweredNode,
+    WaitFor, WarningReason, WorseNode, YieldedNode, names,
 };
 use crate::cluster::{Node, Text};
 
 /// How many warnings a status lists.
-const MAX_WARNINGS: usize = 10;
-
-/// A warning for the status: its reason and its sentence.
-pub type Warning = (WarningReason, String);
+pub const MAX_WARNINGS: usize = 10;
 
 /// The state of a plan, as its status has it.
 #[derive(Debug, Clone, PartialEq)]
@@ -66,8 +63,8 @@ pub struct PlanState {
     pub missing: BTreeSet<String>,
     /// How many members the control plane had when the run started.
     pub control_plane_members: Option<i32>,
-    /// The risks that the run has taken.
-    pub warnings: Vec<PlanWarning>,
+    /// The risks that the run has taken, and what it has cost.
+    pub warnings: Vec<Problem>,
     /// Nodes that were started or have ended, by name.
     pub nodes: BTreeMap<Text, NodeState>,
     /// More nodes that have ended. The status has only their names.
@@ -280,15 +277,7 @@ impl PlanState {
             job_attempts: status.job_attempts,
             missing: status.missing_nodes.iter().cloned().collect(),
             control_plane_members: status.control_plane_members,
-            // A preflight only foresees risks.
-            warnings: status
-                .warnings
-                .iter()
-                .filter(|warning| {
-                    status.started_at.is_some() || warning.reason == WarningReason::NewNodesNeedPlan.as_str()
-                })
-                .cloned()
-                .collect(),
+            warnings: warnings_of(status),
             nodes,
             unlisted: Arc::new(unlisted),
         }
@@ -304,38 +293,21 @@ impl PlanState {
         yielded.max(unanswered).unwrap_or(0)
     }
 
-    /// Adds a warning with a reason.
-    pub fn warn(&mut self, reason: WarningReason, message: String) {
-        self.add_warning(PlanWarning { reason: reason.to_string(), message });
-    }
-
-    /// Adds the warnings that a question has returned.
-    pub(crate) fn warn_of(&mut self, warnings: impl IntoIterator<Item = Warning>) {
-        for (reason, message) in warnings {
-            self.warn(reason, message);
-        }
-    }
-
-    /// Adds a warning, unless it is there. In a full list, the first warning of its kind replaces one of a kind that has several.
-    pub(crate) fn add_warning(&mut self, warning: PlanWarning) {
-        let like =
-            |one: &PlanWarning| self.warnings.iter().filter(|other| other.reason == one.reason).count();
-        if self.warnings.len() >= MAX_WARNINGS
-            && like(&warning) == 0
-            && let Some(spare) = self.warnings.iter().rposition(|old| like(old) > 1)
-        {
-            self.warnings.remove(spare);
-        }
-        if self.warnings.len() < MAX_WARNINGS && !self.warnings.contains(&warning) {
-            self.warnings.push(warning);
-        }
-    }
-
-    /// Replaces or removes a warning that describes the present.
-    pub fn set_warning(&mut self, reason: WarningReason, message: Option<String>) {
-        self.warnings.retain(|old| old.reason != reason.as_str() || Some(&old.message) == message.as_ref());
-        if let Some(message) = message {
-            self.warn(reason, message);
+    /// Adds warnings, unless they are there. In a full list, the first warning of its kind replaces one of a kind that has several.
+    pub fn warn_of(&mut self, warnings: impl IntoIterator<Item = Problem>) {
+        for warning in warnings.into_iter().map(Problem::bounded) {
+            let like =
+                |one: &Problem| self.warnings.iter().filter(|other| other.reason == one.reason).count();
+            if self.warnings.len() >= MAX_WARNINGS
+                && like(&warning) == 0
+                && let Some(spare) = self.warnings.iter().rposition(|old| like(old) > 1)
+            {
+                self.warnings.remove(spare);
+            }
+            let is_new = self.warnings.iter().all(|old| old.identity() != warning.identity());
+            if self.warnings.len() < MAX_WARNINGS && is_new {
+                self.warnings.push(warning);
+            }
         }
     }
 
@@ -389,6 +361,20 @@ impl PlanState {
     pub fn in_progress(&self) -> impl Iterator<Item = (&Text, &NodeState)> {
         self.nodes.iter().filter(|(_, node)| node.is_in_progress())
     }
+}
+
+/// Reads the warnings of a run. A preflight only foresees risks, and an earlier release has stored only the sentences.
+fn warnings_of(status: &DrainPlanStatus) -> Vec<Problem> {
+    let mut warnings = status.run_problems.clone();
+    if warnings.is_empty() {
+        let is_of_run = |warning: &&PlanWarning| {
+            WarningReason::parse(&warning.reason)
+                .is_none_or(|it| !it.is_of_present() && !it.is_of_rehearsal())
+        };
+        warnings = status.warnings.iter().filter(is_of_run).map(Problem::from).collect();
+    }
+    warnings.retain(|warning| status.started_at.is_some() || warning.has(WarningReason::NewNodesNeedPlan));
+    warnings
 }
 
 /// Returns how many pods were evicted from nodes that a status does not list: the rest of its total.

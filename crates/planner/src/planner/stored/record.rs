@@ -6,7 +6,8 @@ use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::claims::Claim;
-use crate::api::{Capacity, WaitFor, names};
+use crate::api::words::shorten;
+use crate::api::{Capacity, DrainPlan, WaitFor, names};
 use crate::cluster::Node;
 
 /// How long the pods must stay Ready after a reboot or an upgrade. A crashing container without a probe is Ready between its crashes.
@@ -74,6 +75,36 @@ pub struct NodeRecord {
     /// The last loss of CPUs or memory that a person has accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resize: Option<Resize>,
+    /// Who has asked for the plan, and why.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub requester: Option<Box<Requester>>,
+}
+
+/// Who has asked for a plan, and why. Whoever may write the plan can write anything here.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Requester {
+    pub user: Option<String>,
+    pub reason: Option<String>,
+}
+
+impl Requester {
+    /// How many bytes of a name or a reason are kept.
+    pub const MAX_TEXT: usize = 200;
+
+    #[must_use]
+    pub fn of(plan: &DrainPlan) -> Option<Self> {
+        let read = |key| Some(shorten(plan.metadata.annotations.as_ref()?.get(key)?.clone(), Self::MAX_TEXT));
+        Some(Self { user: read(names::REQUESTED_BY), reason: read(names::REASON) })
+            .filter(|it| *it != Self::default())
+    }
+}
+
+impl std::fmt::Display for Requester {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "requested by {}", self.user.as_deref().unwrap_or("an unknown user"))?;
+        self.reason.iter().try_for_each(|reason| write!(f, ": {reason}"))
+    }
 }
 
 /// A smaller machine that a person has accepted, because somebody may have resized the machines of a plan.

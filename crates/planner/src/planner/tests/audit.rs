@@ -62,6 +62,34 @@ fn a_failure_keeps_the_age_of_the_need_and_the_last_success() {
 }
 
 #[test]
+fn a_node_whose_need_begins_during_a_run_is_not_next_at_once() {
+    let mut world = needing(&["a"], &json!({"windows": null}));
+    world.add_label("b", names::REBOOT_REQUIRED, "true");
+    world.after(1);
+    assert_eq!(report(&world, "b").blocker.unwrap().reason, "AwaitingSlot");
+}
+
+#[test]
+fn the_nodes_that_a_run_has_just_maintained_share_one_warning() {
+    let mut world = needing(&["a", "b"], &json!({"windows": null}));
+    world.maintain("a");
+    for _ in 0..60 {
+        if world.in_progress() != ["b"] {
+            world.after(60);
+        }
+    }
+    world.maintain("b");
+    world.after(3600);
+    for node in ["a", "b"] {
+        world.add_label(node, names::REBOOT_REQUIRED, "true");
+    }
+    world.after(1);
+    let [a, b] = ["a", "b"].map(|node| report(&world, node).blocker.unwrap());
+    assert!(a.reason == "AwaitingRetry" && !a.problem.is_error(), "{a:?}");
+    assert_eq!(a.problem, b.problem);
+}
+
+#[test]
 fn a_new_plan_takes_the_age_of_a_need_from_the_agent() {
     let mut world = weekly(&json!({}));
     let since = world.now;

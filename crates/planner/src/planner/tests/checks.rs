@@ -51,10 +51,10 @@ fn a_check_that_turns_red_after_the_uncordon_holds_the_next_node() {
     world.reports(CheckResult::Passing, 300);
     world.releases("a");
     world.reports(CheckResult::Passing, 58);
-    world.ready_has("b: check ceph passes, and must go on passing until 2027-01-15T08:06:59Z");
+    world.ready_has("next node: check ceph passes, and must go on passing until 2027-01-15T08:06:59Z");
     // The last answer is green when the minute is over. Only a new one counts.
     world.reports(CheckResult::Failing, 100);
-    world.ready_has("b: check ceph fails since 2027-01-15T08:06:59Z: as the test says; the plan fails at 2027-01-15T08:15:59Z");
+    world.ready_has("check ceph does not pass: as the test says; the run fails at 2027-01-15T08:15:59Z");
     world.reports(CheckResult::Passing, 59);
     assert!(world.in_progress().is_empty());
     world.reports(CheckResult::Passing, 6);
@@ -101,7 +101,7 @@ fn an_old_result_blocks_and_a_restart_keeps_the_deadline() {
     world.reports(CheckResult::Passing, 30);
     world.answer = None;
     world.after(200);
-    world.ready_has("check ceph is outdated since 2027-01-15T08:02:30Z: it has had no recent result");
+    world.ready_has("check ceph does not pass: it has had no recent result");
     world.memory.probes = crate::memory::CheckAnswers::default();
     world.after(370);
     assert_eq!(world.phase("p"), PlanPhase::Failed);
@@ -131,7 +131,7 @@ fn a_preflight_evaluates_checks_and_its_results_count() {
     assert_eq!(passed(&world), None);
     world.reports(CheckResult::Forbidden, 0);
     assert_eq!(passed(&world).unwrap(), "ChecksNotPassing");
-    world.ready_has("check ceph lacks a permission since");
+    world.ready_has("check ceph does not pass: as the test says");
     world.reports(CheckResult::Passing, 120);
     assert_eq!(passed(&world).unwrap(), "NothingBlocks");
     world.edit_plan("p", |plan| plan.spec.preflight_only = false);

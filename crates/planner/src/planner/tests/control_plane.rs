@@ -108,7 +108,7 @@ fn an_upgrade_takes_the_control_plane_first_with_a_canary_of_its_own() {
     members(&mut world, &["x", "y"], "control-plane");
     world.run(None);
     assert_eq!(world.in_progress(), ["x"]);
-    world.assert_says("a, b and c: control-plane node x is upgraded first");
+    world.assert_says("node y: control-plane node x is in progress");
     maintain_member(&mut world, "x");
     assert!(world.in_progress().is_empty());
     world.after(60);
@@ -127,9 +127,7 @@ fn workers_go_on_with_a_warning_if_a_member_cannot_be_started() {
         members(&mut world, &["x"], "control-plane");
         world.run(None);
         assert_eq!(world.in_progress().len(), usize::from(!is_preflight));
-        world.assert_says(
-            "warning: workers are upgraded before the control plane, because the plan cannot take x",
-        );
+        world.assert_says("; workers are upgraded before the control plane, because the plan cannot take x");
     }
 }
 

@@ -95,7 +95,7 @@ fn a_budget_that_allows_none_allows_one_with_a_warning() {
     let mut world = with_budget("Reboot", "maxUnavailable", 0);
     world.run(None);
     assert_eq!(world.in_progress(), ["a"]);
-    world.assert_says("warning: PDB shop/agent never allows a DaemonSet pod to be down");
+    world.assert_says("; PDB shop/agent never allows a DaemonSet pod to be down");
     let events = events_between("p", None, world.status("p"));
     assert_eq!(events.iter().filter(|event| event.reason == "DaemonSetBudgetExceeded").count(), 1);
 }

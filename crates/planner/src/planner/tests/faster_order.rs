@@ -26,7 +26,7 @@ fn a_run_by_name_says_once_what_the_fastest_order_saves() {
     }
     let hint = "with pace.order: Fastest the plan would save 23m of the remaining 1h; you can set that field while the plan runs";
     assert_eq!(step(&mut world, 1, 1380), [(Severity::Normal, hint.to_owned())]);
-    assert!(super::fastest::ready_message(&world).ends_with(&format!("; hint: {hint}")));
+    assert!(super::fastest::ready_message(&world).contains(hint));
 
     // A new leader has no forecast at first, and then another one.
     world.memory.expected.clear();

@@ -69,7 +69,10 @@ fn the_chat_hears_of_each_kind_once() {
         world.set_pod("build-0", |pod| pod.restart_policy = policy);
         world.after(7200);
     }
-    assert_eq!(world.chat.len(), 3, "{:#?}", world.chat);
+    let [message] = world.chat.as_slice() else { panic!("{:#?}", world.chat) };
+    assert!(
+        ["no Ready pod", "will be lost", "LoadBalancer Service"].iter().all(|kind| message.contains(kind))
+    );
 }
 
 #[test]

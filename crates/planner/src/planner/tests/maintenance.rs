@@ -304,7 +304,9 @@ fn publishes_an_event_about_maintenance() {
     let ready = world.status("p").conditions.iter().find(|found| found.type_ == "Ready").unwrap().clone();
     assert_eq!((ready.status.as_str(), ready.reason.as_str()), ("False", "AwaitingMaintenance"));
     assert!(
-        ready.message.starts_with("0 of 1 node done, 1 in maintenance; a: in maintenance with the deadline"),
+        ready
+            .message
+            .starts_with("0 of 1 node done, 1 in maintenance; node a: waits for a release; its deadline"),
         "{ready:?}"
     );
     assert!(world.status("p").conditions.iter().any(|found| found.type_ == "Reconciling"));

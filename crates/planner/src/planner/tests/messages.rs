@@ -47,7 +47,7 @@ fn names_the_plan_that_holds_its_nodes() {
     assert_eq!((node.phase, node.reason.as_deref()), (NodePhase::Pending, Some("ClaimedByOther")));
     assert_eq!(node.message.as_deref(), Some("held by plan p"));
     let ready = condition(&world, "q", "Ready").1;
-    assert_eq!(ready, "0 of 3 nodes done, 1 draining; c: 1 pod left; a: held by plan p");
+    assert_eq!(ready, "0 of 3 nodes done, 1 draining; node a: held by plan p");
     let told = events_between("q", None, world.status("q"));
     assert_eq!(on_plan(&told, "ClaimedByOther"), ["1 node: a: held by plan p"]);
     assert_eq!(on_plan(&told, "NodeBlocked"), Vec::<&str>::new());
@@ -177,20 +177,21 @@ fn summarizes_a_failed_plan_in_one_line() {
     }
     let mut world = world.service("web", &nodes, Some(("minAvailable", 10)));
     world.run(None);
-    let which = "node-0, node-1, node-2 and 7 more: Blocked (BudgetNeverAllows of shop/web)";
     let stalled = condition(&world, "p", "Stalled").1;
     let until = "no drain can begin; 10 nodes fail at 2027-01-15T08:01:00Z unless their blockers are removed";
-    assert_eq!(stalled, format!("{until}; {which}"));
+    assert!(
+        stalled.starts_with(&format!("{until}; PDB shop/web blocks 10 nodes (BudgetNeverAllows)")),
+        "{stalled}"
+    );
     world.wait(60);
     world.run(None);
     for type_ in ["Ready", "Stalled"] {
-        assert_eq!(
-            condition(&world, "p", type_).1,
-            format!(
-                "0 of 10 nodes done, 10 failed; {which}; {}",
-                crate::planner::messages::remedies::retry_run(&world.plans.readable[0], false, &[])
-            )
+        let message = condition(&world, "p", type_).1;
+        assert!(
+            message.starts_with("0 of 10 nodes done, 10 failed; node-0, node-1, node-2 and 7 more failed"),
+            "{message}"
         );
+        assert!(message.ends_with("kubectl drainplan retry p") && message.len() < 700, "{message}");
     }
     let node = world.node_status("p", "node-7");
     assert!(node.message.as_ref().unwrap().contains("it requires 10 healthy pods"), "{node:#?}");

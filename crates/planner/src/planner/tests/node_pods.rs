@@ -156,7 +156,7 @@ fn a_dead_node_is_named_and_fails_last_without_being_touched() {
     let mut world = fleet(&["a", "b"], "Reboot", &json!({"preflightOnly": true}));
     world.set_node("a", |node| node.ready = "Unknown".into());
     world.run(None);
-    world.assert_says("1 of 2 nodes can be drained, with 0 evictions; a: the node is not Ready");
+    world.assert_says("1 of 2 nodes can be drained, with 0 evictions; node a: the node is not Ready");
     world.edit_plan("p", |plan| plan.spec.preflight_only = false);
     world.run(None);
     assert_eq!(world.state("a"), "Pending NodeNotReady");

@@ -26,10 +26,10 @@ fn failed_with(pace: &Value) -> World {
 fn the_message_names_the_pod_and_the_ways_out() {
     assert_eq!(
         failed().condition_message(condition::STALLED),
-        "the maintenance of node a by plan p has failed (pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart)), and might \
-         break the next node too. The node failed with kubelet v1.38.0 (before: v1.37.2). The failure ends by itself when the node has \
-         been healthy for ten minutes. If the update is bad, roll it back on this node. After any \
-         reboot by hand, run: kubectl drainplan retry p --now"
+        "a failed its maintenance on kubelet v1.38.0 (before: v1.37.2): pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart). The \
+         node is cordoned. The failure ends by itself when the node has been healthy for ten minutes. Read its log: kubectl logs \
+         pod/agent-a -n shop --all-containers. If the update is bad, roll it back on this node. After any reboot by hand, run: kubectl \
+         drainplan retry p --now"
     );
 }
 

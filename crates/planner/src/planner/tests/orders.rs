@@ -255,7 +255,9 @@ fn a_resumed_plan_does_not_pass_a_node_that_has_died_of_its_order() {
     let mut world = ordered();
     suspend(&mut world, true);
     world.after(600);
-    world.assert_says("suspended; 0 of 2 nodes done; kept cordoned with an unfinished maintenance: a");
+    world.assert_says(
+        "kubectl drainplan resume p; a stays cordoned, because its requested maintenance has no result",
+    );
     world.change("a", |node| node.ready = "Unknown".into());
     suspend(&mut world, false);
     assert!(!world.claimed("b"));

@@ -30,13 +30,8 @@ fn preflight_checks_all_nodes_and_changes_nothing() {
     let listed: Vec<&str> = status.nodes.iter().map(|node| node.name.as_str()).collect();
     assert_eq!(listed, ["b", "c"]);
     let (passed, message) = condition(&world, "PreflightPassed").unwrap();
-    assert_eq!(
-        (passed.as_str(), message.as_str()),
-        (
-            "False",
-            "preflight: 1 of 3 nodes can be drained, with 3 evictions; b and c: Blocked (BudgetNeverAllows of shop/db)"
-        )
-    );
+    let found = "preflight: 1 of 3 nodes can be drained, with 3 evictions; PDB shop/db blocks 2 nodes (BudgetNeverAllows): ";
+    assert!(passed == "False" && message.starts_with(found), "{message}");
     assert_eq!(condition(&world, "Ready").unwrap(), ("False".to_owned(), message));
     assert_eq!((condition(&world, "Reconciling"), condition(&world, "Stalled")), (None, None));
     assert_eq!(status.blocked_on.as_deref(), Some("shop/db"));
@@ -263,7 +258,7 @@ fn a_protection_that_outlasts_the_deadline_blocks_the_node() {
         (json!({"timeouts": {"node": "10m"}}), json!({"timeouts": {"node": "10m"}, "preflightOnly": true}));
     assert_eq!(condition(&world(300, &preflight), "PreflightPassed").unwrap().0, "True");
     let (passed, message) = condition(&world(900, &preflight), "PreflightPassed").unwrap();
-    assert!(passed == "False" && message.contains("a: Blocked (Protected)"), "{message}");
+    assert!(passed == "False" && message.contains("1 pod blocks a (Protected)"), "{message}");
 
     // The node starts when the protection ends within its time.
     let mut world = world(900, &plan);

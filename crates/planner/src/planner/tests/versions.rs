@@ -108,7 +108,7 @@ fn a_preflight_passes_over_the_pods_of_a_node_with_the_version() {
     world.cluster.apply_pod(Pod { owner: None, ..pod("bare", "bare", Some("a")) });
     world.run(None);
     assert_eq!(world.status("p").condition(condition::PREFLIGHT_PASSED).unwrap().status, "True");
-    world.assert_says("1 of 1 node can be drained, with 0 evictions; a: the kubelet is v1.38.0 already");
+    world.assert_says("1 of 1 node can be drained, with 0 evictions; node a: the kubelet is v1.38.0 already");
 }
 
 #[test]

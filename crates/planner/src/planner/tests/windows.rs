@@ -229,7 +229,7 @@ fn names_the_plan_timeout_as_the_reason() {
     rest(&mut world);
     assert_eq!(world.phase("p"), PlanPhase::Failed);
     let ready = condition(&world, "Ready").unwrap().2;
-    assert!(ready.contains("b: the plan took longer than 30s (timeouts.plan)"), "{ready}");
+    assert!(ready.contains("1 node not started: the plan took longer than 30s (timeouts.plan)"), "{ready}");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The risks that the start of a node takes. A preflight gives them in advance.
 
-use crate::api::{Then, WarningReason};
+use crate::api::{Problem, Then, WarningReason};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
@@ -8,9 +8,9 @@ use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::daemon_budgets;
 use crate::planner::messages;
 use crate::planner::needs::claimant::Claimant;
+use crate::planner::pods::impact::workload_name;
 use crate::planner::pods::{load_balancers, volumes};
 use crate::planner::stored::keepers::{self, Keeper};
-use crate::planner::stored::plan_state::Warning;
 
 /// Returns the warnings about a node with these pods.
 pub fn warnings(
@@ -18,34 +18,37 @@ pub fn warnings(
     ctx: &Context<'_>,
     node: &Node,
     pods: Option<&EvictablePods>,
-) -> Vec<Warning> {
-    let budgets = daemon_budgets::warnings(draft, ctx, node).into_iter();
-    let mut warnings: Vec<_> =
-        budgets.map(|warning| (WarningReason::DaemonSetBudgetExceeded, warning)).collect();
+) -> Vec<Problem> {
+    let mut warnings = daemon_budgets::warnings(draft, ctx, node);
+    let on_node = |reason: WarningReason, text| Problem::warning(reason, text).on([&node.name]);
     let evicted = || pods.into_iter().flat_map(EvictablePods::to_evict);
     let jobs = evicted().filter_map(|judged| ctx.cluster.job_that_fails_with(&judged.pod));
     let mut jobs: Vec<String> = jobs.map(|job| format!("{}/{}", job.namespace, job.name)).collect();
     jobs.sort();
     jobs.dedup();
     if !jobs.is_empty() {
-        warnings.push((WarningReason::JobFails, messages::jobs_fail(&node.name, &jobs)));
+        warnings.push(on_node(WarningReason::JobFails, messages::jobs_fail(&node.name, &jobs)));
     }
-    let unmoved = evicted().filter_map(|judged| ctx.explainer.unmoved_singleton(&judged.pod, &draft.policy));
-    warnings.extend(unmoved.map(|warning| (WarningReason::SingletonEvicted, warning)));
+    for judged in evicted() {
+        if let Some(text) = ctx.explainer.unmoved_singleton(&judged.pod, &draft.policy) {
+            let workload = workload_name(ctx.cluster, &judged.pod);
+            warnings.push(Problem::warning(WarningReason::SingletonEvicted, text).about([workload]));
+        }
+    }
     if let Some(warning) = volumes::warning(&draft.plan.spec, ctx.cluster, node) {
-        warnings.push((WarningReason::UnusedAttachment, warning));
+        warnings.push(on_node(WarningReason::UnusedAttachment, warning));
     }
     if let Some(warning) = load_balancers::warning(draft, ctx, node, pods) {
-        warnings.push((WarningReason::NoTimeForLoadBalancers, warning));
+        warnings.push(Problem::warning(WarningReason::NoTimeForLoadBalancers, warning));
     }
     if ctx.mode.annotates_cordons {
-        warnings.extend(of_cordon(draft, node));
+        warnings.extend(of_cordon(draft, node).map(|(reason, text)| on_node(reason, text)));
     }
     warnings
 }
 
 /// Says what becomes of the cordon that a node has before its drain.
-fn of_cordon(draft: &PlanDraft<'_>, node: &Node) -> Option<Warning> {
+fn of_cordon(draft: &PlanDraft<'_>, node: &Node) -> Option<(WarningReason, String)> {
     let spec = &draft.plan.spec;
     let keeper = keepers::of(node).into_iter().next()?;
     let uncordons = spec.then() == Some(Then::Uncordon) && Claimant { plan: draft.plan, node }.may_uncordon();
@@ -65,8 +68,5 @@ fn of_cordon(draft: &PlanDraft<'_>, node: &Node) -> Option<Warning> {
     } else {
         "the node stays cordoned after this plan".to_owned()
     };
-    Some((
-        reason,
-        messages::bounded(format!("before the drain of node {}: {keeper}; {fate}", node.name), 1024),
-    ))
+    Some((reason, format!("before the drain of node {}: {keeper}; {fate}", node.name)))
 }

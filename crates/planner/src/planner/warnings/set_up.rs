@@ -4,12 +4,11 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{DrainPlan, DrainPlanSpec, JobStep, Problem, WaitFor, WarningReason, names};
 use crate::cluster::{Cluster, Node, Text};
+use crate::planner::agent;
 use crate::planner::context::Context;
 use crate::planner::messages;
 use crate::planner::stored::claims::Claim;
 
-/// The DaemonSet of the reboot component.
-const COMPONENT: &str = "drainplan-reboot";
 /// How long a pod of the component may take to start.
 const STARTING: SignedDuration = SignedDuration::from_mins(2);
 
@@ -102,18 +101,9 @@ pub fn has_agent(cluster: &Cluster, node: &Node, now: Timestamp) -> bool {
     }
     cluster.pods_on(&node.name).any(|pod| {
         let is_new = pod.created.is_some_and(|at| now.duration_since(at) < STARTING);
-        let is_starting = is_new && pod.daemon_set().is_some_and(|owner| *owner.name == *COMPONENT);
+        let is_starting = is_new && agent::is_component(pod);
         is_starting || (sign == Some(&pod.name) && (pod.ready || pod.terminating()))
     })
-}
-
-/// Whether a node has a pod of the component, also one that does not work now.
-pub fn has_component(cluster: &Cluster, node: &Node) -> bool {
-    let sign = node.annotations.get(names::REBOOT_AGENT);
-    sign.is_some_and(|pod| pod.is_empty())
-        || cluster.pods_on(&node.name).any(|pod| {
-            sign == Some(&pod.name) || pod.daemon_set().is_some_and(|owner| *owner.name == *COMPONENT)
-        })
 }
 
 /// Whether a tool of the user has shown that it follows the orders of the plan.

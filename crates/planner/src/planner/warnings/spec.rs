@@ -1,10 +1,9 @@
 //! Fields of a spec that do not mean what they seem to.
 
-use crate::api::{DrainPlanSpec, IntOrPercent, WarningReason};
+use crate::api::{DrainPlanSpec, DrainPlanStatus, IntOrPercent, Problem, WarningReason};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::stored::plan_state::Warning;
 use crate::planner::windows::calendar::Calendar;
 
 /// How many windows get a warning. A status needs room for the other warnings.
@@ -12,10 +11,10 @@ const MAX_WINDOWS: usize = 3;
 
 /// Returns the warnings about fields that do not mean what they seem to, for a plan with so many nodes.
 #[must_use]
-pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<Warning> {
+pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<Problem> {
     let windows = Calendar::warnings(spec).take(MAX_WINDOWS);
     let mut warnings: Vec<_> =
-        windows.map(|warning| (WarningReason::ScheduleMatchesEitherDay, warning)).collect();
+        windows.map(|warning| Problem::warning(WarningReason::ScheduleMatchesEitherDay, warning)).collect();
     let most = DrainPlanSpec::MAX_CONCURRENT_NODES;
     let written = spec.pace.as_ref().and_then(|pace| pace.max_concurrent_nodes.as_ref());
     if let Some(written) = written.filter(|written| written.of(selected) > Some(most)) {
@@ -26,31 +25,40 @@ pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<Warning> {
         let warning = format!(
             "pace.maxConcurrentNodes is {written}, but a plan has at most {most} nodes in progress: lower it, or write several plans"
         );
-        warnings.push((WarningReason::ConcurrencyLimited, warning));
+        warnings.push(Problem::warning(WarningReason::ConcurrencyLimited, warning));
     }
     warnings
 }
 
 /// Returns the warnings about the spec of a plan in this cluster.
-pub fn of_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Warning> {
+pub fn of_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Problem> {
     let last_run = draft.plan.status.as_ref().filter(|_| draft.is_between_runs());
     let of_last_run = last_run.and_then(|status| usize::try_from(status.node_counts.as_ref()?.total).ok());
     let selected = draft.targets.needs.as_ref().map(|needs| needs.selected);
     let selected = selected.or(of_last_run).unwrap_or(draft.targets.total);
     let mut warnings = of_spec(&draft.plan.spec, selected);
     if draft.plan.spec.max_concurrent_nodes(selected).min(selected) > ctx.max_cordoned() {
-        warnings
-            .push((WarningReason::ConcurrencyLimited, messages::limited_by_controller(ctx.max_cordoned())));
+        warnings.push(Problem::warning(
+            WarningReason::ConcurrencyLimited,
+            messages::limited_by_controller(ctx.max_cordoned()),
+        ));
     }
-    warnings.extend(of_templates(draft));
+    if draft.findings.hooks.template.is_some() {
+        // A template that cannot be read now keeps its warning.
+        let written = draft.plan.status.iter().flat_map(DrainPlanStatus::problems);
+        warnings.extend(written.filter(|it| it.has(WarningReason::JobRunsElsewhere)).cloned());
+    }
+    let new = of_templates(draft).filter(|new| warnings.iter().all(|old| old.identity() != new.identity()));
+    warnings.extend(new.collect::<Vec<_>>());
     warnings
 }
 
 /// Returns the warnings about templates that would change another machine than the drained one.
-fn of_templates(draft: &PlanDraft<'_>) -> impl Iterator<Item = Warning> {
+fn of_templates(draft: &PlanDraft<'_>) -> impl Iterator<Item = Problem> {
     draft.findings.hooks.templates.iter().filter_map(|(step, template)| {
         let field = template.host_access.filter(|_| template.on_node.is_none())?;
         let name = draft.plan.spec.job(*step)?;
-        Some((WarningReason::JobRunsElsewhere, messages::job_runs_elsewhere(name, *step, field)))
+        let text = messages::job_runs_elsewhere(name, *step, field);
+        Some(Problem::warning(WarningReason::JobRunsElsewhere, text).about([name.to_owned()]))
     })
 }

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::SignedDuration;
 
-use crate::api::{Message, NodePhase, NodeStatus, Problem, WarningReason, after, compose};
-use crate::planner::context::Context;
+use crate::api::{NodePhase, NodeStatus, Problem, ProblemReason, WarningReason, after, compose};
+use crate::planner::context::{Context, Unhealthy};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::node_record::daemon_pods;
@@ -13,9 +13,9 @@ use crate::planner::node_record::health::Health;
 use crate::planner::stored::record::Versions;
 use crate::planner::stored::seconds::as_stored;
 
-/// A node in service that is unhealthy for less, as during the rollout of a DaemonSet, is not worth a warning.
+/// When an unhealthy node in service is an error. Before, it is a warning, because the rollout of a DaemonSet looks the same.
 const IN_SERVICE: SignedDuration = SignedDuration::from_mins(1);
-/// The pods of a machine that has just booted get longer.
+/// The pods of a machine that has just booted get longer, and only those that fail are a warning meanwhile.
 const AFTER_BOOT: SignedDuration = SignedDuration::from_mins(2);
 
 /// Returns one problem for each such node.
@@ -32,29 +32,36 @@ fn in_maintenance(draft: &PlanDraft<'_>, ctx: &Context<'_>, listed: &NodeStatus)
     let since = listed.update.as_ref()?.done_at.as_ref()?.0;
     let state =
         draft.state.nodes.get(listed.name.as_str()).filter(|state| state.phase == NodePhase::Maintenance)?;
-    if ctx.is_before(after(since, AFTER_BOOT)) {
+    let is_early = ctx.is_before(after(since, AFTER_BOOT));
+    let health = Health::of(ctx, ctx.cluster.node(&listed.name)?, &daemon_pods::baseline(state));
+    if is_early && !health.is_broken(since) {
         return None;
     }
-    let lack =
-        Health::of(ctx, ctx.cluster.node(&listed.name)?, &daemon_pods::baseline(state)).problem(ctx)?;
-    Some(problem(ctx, &listed.name, &lack, since, draft.maintenance_deadline(state)?))
+    let found = health.unhealthy(health.problem(ctx)?, since, draft.maintenance_deadline(state)?);
+    problem(ctx, &listed.name, &found, is_early)
 }
 
 fn in_service(ctx: &Context<'_>, name: &str) -> Option<Problem> {
-    let found =
-        ctx.found.unhealthy.get(name).filter(|found| !ctx.is_before(after(found.since, IN_SERVICE)))?;
-    Some(problem(ctx, name, &found.cause, found.since, found.fails_at))
+    let found = ctx.found.unhealthy.get(name)?;
+    let is_early = ctx.is_before(after(found.since, IN_SERVICE));
+    problem(ctx, name, found, is_early)
 }
 
-fn problem(ctx: &Context<'_>, name: &str, lack: &Message, since: Timestamp, fails_at: Timestamp) -> Problem {
-    let machine = ctx.cache.records.all.get(name).zip(ctx.cluster.node(name));
-    let update = machine.and_then(|(record, node)| messages::update(&record.before, &Versions::of(node)));
-    let deadline =
-        (ctx.now < fails_at).then(|| compose!(". Unless it recovers, the node can fail at {}", fails_at));
-    Problem {
-        summary: messages::is_unhealthy(name, update.as_deref()),
-        since: Some(as_stored(since)),
-        ..Problem::error(WarningReason::WatchedNodeUnhealthy.as_str(), compose!("{}{}", lack, deadline))
+fn problem(ctx: &Context<'_>, name: &str, found: &Unhealthy, is_early: bool) -> Option<Problem> {
+    let node = ctx.cluster.node(name)?;
+    let record = ctx.cache.records.all.get(name);
+    let update = record.and_then(|record| messages::update(&record.before, &Versions::of(node)));
+    let deadline = (ctx.now < found.fails_at)
+        .then(|| compose!(". Unless it recovers, the node can fail at {}", found.fails_at));
+    let mut message = compose!("{}{}", found.cause, deadline);
+    if !node.unschedulable && node.is_ready() {
+        message = message.with(messages::remedies::keep_pods_away(name));
     }
-    .on([name])
+    let problem = if is_early {
+        Problem::warning(ProblemReason::NodeUnhealthy, message)
+    } else {
+        Problem::error(WarningReason::WatchedNodeUnhealthy, message)
+    };
+    let summary = messages::is_unhealthy(name, update.as_deref());
+    Some(Problem { summary, since: Some(as_stored(found.since)), ..problem }.on([name]))
 }

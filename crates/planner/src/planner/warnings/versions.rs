@@ -10,10 +10,9 @@ use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::needs::selection;
 use crate::planner::order::upgrades::up_to_date;
-use crate::planner::stored::plan_state::Warning;
 
 /// Warns before an upgrade whose nodes have different versions. Without a target, the plan waits in vain on a node that has the new one.
-pub fn before_upgrade(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Warning> {
+pub fn before_upgrade(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
     let spec = &draft.plan.spec;
     if spec.target_version().is_some() {
         return newer_than_target(spec, &up_to_date(draft, ctx));
@@ -24,15 +23,19 @@ pub fn before_upgrade(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Warnin
     let nodes = draft.pending_nodes().filter_map(|name| ctx.cluster.node(name));
     let versions: BTreeSet<&str> = nodes.map(|node| &*node.kubelet_version).collect();
     let versions: Vec<&str> = versions.into_iter().filter(|version| !version.is_empty()).collect();
-    (versions.len() > 1).then(|| (WarningReason::VersionsDiffer, messages::versions_differ(&versions)))
+    (versions.len() > 1)
+        .then(|| Problem::warning(WarningReason::VersionsDiffer, messages::versions_differ(&versions)))
 }
 
 /// Warns of nodes that are ahead of the target version.
-pub fn newer_than_target(spec: &DrainPlanSpec, nodes: &[&Arc<Node>]) -> Option<Warning> {
+pub fn newer_than_target(spec: &DrainPlanSpec, nodes: &[&Arc<Node>]) -> Option<Problem> {
     let target = spec.target_version()?;
     let newer = nodes.iter().filter(|node| target.is_older_than(&node.kubelet_version));
-    let newer: Vec<String> = newer.map(|node| format!("{} ({})", node.name, node.kubelet_version)).collect();
-    (!newer.is_empty()).then(|| (WarningReason::NewerVersion, messages::newer_version(&newer, target)))
+    let (names, newer): (Vec<&Text>, Vec<String>) =
+        newer.map(|node| (&node.name, format!("{} ({})", node.name, node.kubelet_version))).unzip();
+    (!newer.is_empty()).then(|| {
+        Problem::warning(WarningReason::NewerVersion, messages::newer_version(&newer, target)).on(names)
+    })
 }
 
 /// Warns of a waiting plan whose version is behind all its nodes. It starts no run, and so looks like a complete upgrade.
@@ -49,7 +52,7 @@ pub fn too_old(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
 }
 
 /// Warns if a worker is upgraded before a member that the plan selects.
-pub fn skew(draft: &PlanDraft<'_>, ctx: &Context<'_>, worker: &str) -> Option<Warning> {
+pub fn skew(draft: &PlanDraft<'_>, ctx: &Context<'_>, worker: &str) -> Option<Problem> {
     if draft.plan.spec.wait_for() != WaitFor::Upgrade || ctx.cluster.is_control_plane(worker) {
         return None;
     }
@@ -64,5 +67,6 @@ pub fn skew(draft: &PlanDraft<'_>, ctx: &Context<'_>, worker: &str) -> Option<Wa
     };
     let behind: Vec<&Text> =
         ctx.cluster.control_plane_nodes().map(|member| &member.name).filter(is_behind).collect();
-    (!behind.is_empty()).then(|| (WarningReason::VersionSkew, messages::version_skew(&behind)))
+    (!behind.is_empty())
+        .then(|| Problem::warning(WarningReason::VersionSkew, messages::version_skew(&behind)).on(&behind))
 }

@@ -111,7 +111,10 @@ fn after_two_silent_nodes_the_next_run_begins_with_the_untried_ones() {
         run_until(&mut world, has_ended);
         assert_eq!(nodes(&world, true), [""; 0]);
         let untried = status(&world).unwrap().problems().iter().find(|it| it.reason == "NotTried").unwrap();
-        assert!(untried.nodes == ["n2", "n3"] && untried.message.text().contains("n0 and n1"), "{untried:?}");
+        assert!(
+            untried.nodes == ["n2", "n3"] && untried.message.to_string().contains("n0 and n1"),
+            "{untried:?}"
+        );
         run_until(&mut world, |world| world.store().cluster().node("n0").unwrap().unschedulable);
         assert_eq!(nodes(&world, true), ["n2", "n3"]);
     }

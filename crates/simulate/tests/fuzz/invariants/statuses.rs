@@ -71,6 +71,11 @@ impl Statuses {
         hold(EXPLAINED, is_explained || plan.metadata.deletion_timestamp.is_some(), || {
             format!("{name}: {status:?}")
         })?;
+        let is_known =
+            |reason: &str| drainplan_model::api::ProblemReason::of_all_kinds().any(|it| it == reason);
+        hold(EXPLAINED, status.problems().iter().all(|it| is_known(&it.reason)), || {
+            format!("{name} has a problem with an unknown reason: {:?}", status.problems)
+        })?;
         let looks = plan.spec.preflight_only && before.is_none_or(|before| before.started_at.is_none());
         hold(LOOKS, !looks || status.started_at.is_none(), || format!("{name} was started"))?;
         hold(COMPLETED, !completes(before, status) || all_well(status), || {

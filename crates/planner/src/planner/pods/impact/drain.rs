@@ -7,6 +7,7 @@ use std::sync::Arc;
 use crate::api::{DrainPlanSpec, NodeSignal, Outlook, PodPolicy, Reason};
 use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy};
 use crate::explain::{Explainer, Treatment, completion_limit};
+use crate::planner::decision::input::Settings;
 use crate::planner::pods::moving_pods::{nodes_afterwards, nodes_return};
 use crate::planner::pods::stranded::MAX_NODES;
 use crate::scheduler::{Reach, is_tied_to, preempted_among, without_node_among};
@@ -16,6 +17,7 @@ pub struct Drain<'a, 'e> {
     pub cluster: &'a Cluster,
     pub explainer: &'a Explainer<'e>,
     pub spec: &'a DrainPlanSpec,
+    pub settings: &'a Settings,
     pub policy: PodPolicy,
     pub node: &'a Node,
     pub is_selected: &'a dyn Fn(&Node) -> bool,

@@ -24,7 +24,7 @@ pub fn of_nodes<'n>(
     settings: &Settings,
     now: Timestamp,
 ) -> Vec<PlanWarning> {
-    problems(cluster, spec, nodes, settings, now).iter().map(Problem::to_warning).collect()
+    Problem::to_impact(&problems(cluster, spec, nodes, settings, now))
 }
 
 /// Returns the same with all objects that suffer.
@@ -41,7 +41,7 @@ pub fn problems<'n>(
         .with_jobs_in(settings.jobs_namespace.as_deref());
     let mut impact = Impact::default();
     for node in nodes.into_iter().filter_map(|name| cluster.node(name)) {
-        impact.add(of_node(cluster, &explainer, spec, node));
+        impact.add(of_node(cluster, &explainer, spec, settings, node));
     }
     impact.problems()
 }
@@ -59,7 +59,8 @@ pub fn without_room(
     let is_selected = &matcher(&spec.nodes);
     let mut problems = Vec::new();
     for node in spec.nodes.names.iter().filter_map(|name| cluster.node(name)) {
-        let drain = Drain { cluster, explainer, spec, policy: spec.pod_policy(), node, is_selected };
+        let drain =
+            Drain { cluster, explainer, spec, settings, policy: spec.pod_policy(), node, is_selected };
         if drain.policy.deletes_pods || cluster.may_get_node_like(node) {
             continue;
         }
@@ -72,9 +73,15 @@ pub fn without_room(
 }
 
 /// Returns what the drain and the maintenance of one node would cost, also when other nodes of the run have sent it their pods.
-pub fn of_node(cluster: &Cluster, explainer: &Explainer<'_>, spec: &DrainPlanSpec, node: &Node) -> Impact {
+pub fn of_node(
+    cluster: &Cluster,
+    explainer: &Explainer<'_>,
+    spec: &DrainPlanSpec,
+    settings: &Settings,
+    node: &Node,
+) -> Impact {
     let is_selected = &matcher(&spec.nodes);
-    let drain = Drain { cluster, explainer, spec, policy: spec.pod_policy(), node, is_selected };
+    let drain = Drain { cluster, explainer, spec, settings, policy: spec.pod_policy(), node, is_selected };
     let mut impact = Impact::default();
     for pod in drain.running_pods() {
         impact.unchecked_systems.extend(unchecked_system(spec, pod));
@@ -85,7 +92,7 @@ pub fn of_node(cluster: &Cluster, explainer: &Explainer<'_>, spec: &DrainPlanSpe
             impact.not_recreated.insert(workload_name(cluster, pod));
         }
         if pod.restart_policy != RestartPolicy::Always {
-            if drain.cuts_off(pod) && !is_hook_of_chart(pod) && !System::runs(pod) {
+            if has_own_work(pod) && drain.cuts_off(pod) {
                 impact.lost_work.insert(workload_name(cluster, pod));
             }
         } else if let Some(why) = outage::of(&drain, pod) {
@@ -138,6 +145,11 @@ fn is_under_check(cluster: &Cluster, spec: &DrainPlanSpec, pod: &Pod) -> bool {
                 && it.namespace.as_ref().is_none_or(|namespace| **namespace == *pod.namespace)
                 && it.name.as_ref().is_none_or(|name| **name == *owner.name)
         })
+}
+
+/// Whether a pod runs to completion, so that an eviction loses what it has done.
+pub fn has_own_work(pod: &Pod) -> bool {
+    pod.restart_policy != RestartPolicy::Always && !is_hook_of_chart(pod) && !System::runs(pod)
 }
 
 /// Whether the pod applies the chart's plan. It still runs during the first rehearsal of that plan, and ends seconds later.

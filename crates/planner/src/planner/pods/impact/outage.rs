@@ -92,7 +92,11 @@ fn nodes_of_workload(drain: &Drain<'_, '_>, pod: &Pod) -> Option<usize> {
 /// Returns how many nodes may be in progress at most.
 fn at_once(drain: &Drain<'_, '_>) -> usize {
     let named = drain.spec.nodes.names.len();
-    drain.spec.max_concurrent_nodes(if named == 0 { drain.cluster.node_count() } else { named })
+    let all = drain.cluster.node_count();
+    drain
+        .spec
+        .max_concurrent_nodes(if named == 0 { all } else { named })
+        .min(drain.settings.max_cordoned(all))
 }
 
 fn has_protecting_budget(drain: &Drain<'_, '_>, pod: &Pod) -> bool {

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::{
-    DrainPlan, DrainPlanStatus, Message, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
-    Problem, Reason, RemedyKind, StallReason, StopEnd, StoppingNode, WaitingPod,
+    DrainPlan, DrainPlanStatus, Message, NeedState, NodePhase, NodeReason, NodeStatus, OnNodeTimeout,
+    Outlook, PlanPhase, Problem, ProblemReason, Reason, RemedyKind, StallReason, StopEnd, StoppingNode,
+    WaitingPod,
 };
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stop;
@@ -13,7 +14,6 @@ use crate::planner::gates::{checks, control_plane};
 use crate::planner::messages::{self, remedies};
 use crate::planner::node_record::health::Health;
 use crate::planner::report::blockers::is_still_held;
-use crate::planner::report::summary;
 use crate::planner::stored::plan_state::NodeState;
 
 /// Returns the failed nodes that a plan waits for.
@@ -184,7 +184,7 @@ fn of_nodes(
         && let Some(remedy) = message.remedies.first_mut()
     {
         let repeating = plan.metadata.name.as_deref().filter(|_| plan.spec.repeats());
-        *remedy = remedies::for_pod(remedy.clone(), reason, &pod.namespace, repeating);
+        *remedy = remedies::for_pod(remedy.clone(), reason, &pod.namespace, &pod.budgets, repeating);
     }
     message.remedies.retain(|remedy| remedy.kind != RemedyKind::Wait || remedy.command.is_some());
     let is_final = has_ended || first.drained_at.is_some();
@@ -215,8 +215,21 @@ pub fn kept_cordoned(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPla
     let kept = needs.filter(|need| need.state == NeedState::KeptOut).map(|need| need.name.as_str());
     let mut names: BTreeSet<&str> = kept.filter(|name| !ctx.found.failures.contains_key(*name)).collect();
     if !draft.is_between_runs() {
-        names.extend(summary::kept_out_by_run(draft).map(|name| &**name));
+        names.extend(kept_out_by_run(draft));
     }
     let names = Vec::from_iter(names);
-    Some(Problem::warning("KeptOut", messages::kept_cordoned(&names)?).on(names))
+    Some(Problem::warning(ProblemReason::KeptOut, messages::kept_cordoned(&names)?).on(names))
+}
+
+/// Returns the nodes that this run keeps cordoned, as its spec says.
+fn kept_out_by_run<'d>(draft: &'d PlanDraft<'_>) -> impl Iterator<Item = &'d str> {
+    let spec = &draft.plan.spec;
+    let is_kept = |state: &NodeState| {
+        state.ended_by(NodeReason::SignalReturned)
+            || (state.was_done() && spec.keeps_nodes_out())
+            || (state.ended_by(NodeReason::TimedOut)
+                && spec.is_standing()
+                && spec.on_node_timeout() == OnNodeTimeout::KeepCordoned)
+    };
+    draft.state.nodes.iter().filter(move |(_, state)| is_kept(state)).map(|(name, _)| &**name)
 }

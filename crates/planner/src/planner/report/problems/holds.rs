@@ -32,7 +32,7 @@ pub fn of_checks(draft: &PlanDraft<'_>) -> Vec<Problem> {
 /// Adds the waits that the earlier problems do not explain.
 pub fn add(draft: &PlanDraft<'_>, status: &DrainPlanStatus, all: &mut Vec<Problem>) {
     let explained: BTreeSet<&str> =
-        all.iter().filter(|it| it.is_error()).flat_map(|it| &it.nodes).map(String::as_str).collect();
+        all.iter().filter(|it| it.is_trouble()).flat_map(|it| &it.nodes).map(String::as_str).collect();
     let mut new = in_progress(status, &explained);
     new.extend(unavailable(draft, &explained));
     let has_bad_node = draft.findings.stops.iter().any(|stop| explained.contains(&*stop.node));
@@ -112,7 +112,7 @@ fn next(draft: &PlanDraft<'_>) -> Option<Problem> {
     let message = if let Some(name) = node {
         messages::of_nodes(&[name], &hold.message)
     } else {
-        compose!("the next node waits: {}", hold.message)
+        compose!("next node: {}", hold.message)
     };
     Some(Problem::new(severity(draft, hold), hold.reason.as_str(), message).on(node))
 }

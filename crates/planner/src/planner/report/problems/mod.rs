@@ -5,23 +5,26 @@ pub mod failures;
 mod holds;
 mod pods;
 
+use std::collections::BTreeSet;
+
 use crate::api::words::number;
 use crate::api::{
-    DrainPlanStatus, NeedState, NodeNeed, NodeReason, Problem, Problems, StallReason, WarningReason, compose,
-    condition,
+    DrainPlan, DrainPlanStatus, NeedState, NodeNeed, NodeReason, PlanWarning, Problem, ProblemReason,
+    ProblemSeverity, Problems, StallReason, WarningReason, compose, condition,
 };
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages::{self, remedies};
+use crate::planner::stored::plan_state::MAX_WARNINGS;
 
 /// Returns the problems for a status whose other fields are complete.
 pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) -> Problems {
     let mut all = failures::stops(draft, ctx);
     let is_stopped = !all.is_empty();
     all.extend(of_stall(draft));
-    all.extend_from_slice(&draft.notes.problems);
+    all.extend(draft.notes.problems.iter().filter(|it| it.is_trouble()).cloned());
     let mut unlisted = 0;
     if draft.state.finished.is_none() {
         all.extend(holds::of_checks(draft));
@@ -48,7 +51,10 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
     }
     all.extend(unfinished(draft, ctx, &all));
     all.extend(failures::kept_cordoned(draft, ctx, status));
-    all.extend(of_warnings(draft));
+    all.extend(draft.notes.problems.iter().filter(|it| !it.is_trouble()).cloned());
+    all.extend(
+        draft.state.warnings.iter().filter(|it| !draft.is_between_runs() || outlasts_run(it)).cloned(),
+    );
     let mut problems = Problems::worst_of(all);
     problems.omitted = problems.omitted.saturating_add(number(unlisted));
     ctx.cluster.node_domain().clone_into(&mut problems.node_domain);
@@ -96,7 +102,7 @@ fn unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, told: &[Problem]) -> Opt
     };
     let left = ctx.found.unfinished.get(draft.name()).filter(|_| draft.continues())?;
     let names: Vec<&Text> = left.iter().filter(|name| !is_told(name)).collect();
-    Some(Problem::warning("LeftCordoned", messages::left_unfinished(&names)?).on(names))
+    Some(Problem::warning(ProblemReason::LeftCordoned, messages::left_unfinished(&names)?).on(names))
 }
 
 /// Says why a plan does nothing, if that is as its spec wants it.
@@ -104,7 +110,7 @@ fn of_standstill(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
     if draft.plan.spec.suspend {
         let text =
             compose!("the plan is paused (spec.suspend), so it evicts no pod and requests no maintenance");
-        return Some(Problem::warning("Suspended", text.with(remedies::resume(draft.name()))));
+        return Some(Problem::warning(ProblemReason::Suspended, text.with(remedies::resume(draft.name()))));
     }
     if draft.is_preflight() {
         let text = compose!("the plan only checks its nodes").with(remedies::end_preflight(draft.name()));
@@ -114,7 +120,7 @@ fn of_standstill(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
         .findings
         .standby
         .as_ref()
-        .filter(|it| draft.findings.stalled.is_none() && !it.message.text().is_empty())?;
+        .filter(|it| draft.findings.stalled.is_none() && !it.message.is_empty())?;
     let mut message = standby.message.clone();
     if standby.reason == NodeReason::AwaitingWindow.as_str()
         && draft.plan.spec.reboots_if_required()
@@ -125,16 +131,31 @@ fn of_standstill(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
     Some(Problem::info(standby.reason, message))
 }
 
-/// Returns the warnings that are only a sentence. Between two runs, the risks that the last one has taken are history.
-fn of_warnings<'d>(draft: &'d PlanDraft<'_>) -> impl Iterator<Item = Problem> + 'd {
-    draft.state.warnings.iter().filter_map(|warning| {
-        let reason = WarningReason::parse(&warning.reason)?;
-        let is_told =
-            reason.is_of_rehearsal() || draft.notes.problems.iter().any(|it| it.reason == warning.reason);
-        if is_told || (draft.is_between_runs() && !reason.outlasts_run()) {
-            return None;
-        }
-        let new = if reason == WarningReason::FasterOrder { Problem::info } else { Problem::warning };
-        Some(new(&warning.reason, warning.message.as_str()))
-    })
+/// Whether a problem of a run still matters afterwards. Its costs do, and most of the risks that it has taken are history.
+fn outlasts_run(problem: &Problem) -> bool {
+    WarningReason::parse(&problem.reason).is_none_or(|it| it.outlasts_run() || it == WarningReason::JobFails)
+}
+
+/// Returns what is to be said about a run that has just ended, the errors first.
+pub fn of_ended_run(plan: &DrainPlan, status: &DrainPlanStatus) -> Vec<Problem> {
+    let is_told = |it: &&Problem| it.severity != ProblemSeverity::Info && !it.foreseen;
+    let mut told: Vec<Problem> = status.problems().iter().filter(is_told).cloned().collect();
+    // A status leaves out a failure whose cause has ended, or is foreseen for the next run.
+    let mut untold = failures::by_cause(plan, true, failures::unexplained(status, &told));
+    untold.retain(|new| told.iter().all(|it| (&it.reason, &it.objects) != (&new.reason, &new.objects)));
+    told.append(&mut untold);
+    told.sort_by_key(|it| !it.is_error());
+    told
+}
+
+/// Returns `status.warnings`: the problems that are warnings, as sentences. If they are too many, each kind keeps its first one.
+pub fn as_warnings(draft: &PlanDraft<'_>) -> Vec<PlanWarning> {
+    let all = draft.state.warnings.iter().chain(&draft.notes.problems);
+    let mut warnings: Vec<&Problem> = all.filter(|it| ProblemReason::parse(&it.reason).is_none()).collect();
+    if warnings.len() > MAX_WARNINGS {
+        let mut kinds = BTreeSet::new();
+        warnings.retain(|warning| kinds.insert(&warning.reason));
+    }
+    let sentences = warnings.into_iter().take(MAX_WARNINGS).map(Problem::to_warning);
+    sentences.chain(draft.notes.foreseen.warnings.iter().cloned()).collect()
 }

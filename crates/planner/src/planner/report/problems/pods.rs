@@ -90,9 +90,10 @@ impl Group<'_> {
         let mut message = compose!("pod {}/{}: {}", pod.namespace, pod.name, wait.message);
         let severity = if is_routine(wait) { ProblemSeverity::Info } else { ProblemSeverity::Error };
         if wait.outlook != Outlook::WillClear {
-            message
-                .remedies
-                .insert(0, remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, plan));
+            message.remedies.insert(
+                0,
+                remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets, plan),
+            );
         }
         let objects = messages::budgets_of(wait.reason, &pod.namespace, &wait.budgets);
         let summary = messages::pods_wait(wait.reason, is_routine(wait), self.pods, &objects, &self.nodes);

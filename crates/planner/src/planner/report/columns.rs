@@ -1,0 +1,25 @@
+//! `status.columns`: what `kubectl get` shows where the phase or the reason of a wait would mislead.
+
+use crate::api::words::local_instant;
+use crate::api::{Columns, DrainPlanStatus, NodeReason, PlanPhase};
+use crate::planner::draft::plan::PlanDraft;
+
+/// Returns the columns for a status that has its conditions.
+pub fn of(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<Columns> {
+    let looks_well = matches!(status.phase, Some(PlanPhase::Scheduled | PlanPhase::Running));
+    let phase = draft
+        .findings
+        .stalled
+        .as_ref()
+        .filter(|_| looks_well)
+        .map(|_| if status.stopped_by.is_empty() { "Stalled" } else { "Stopped" }.to_owned());
+    let awaits_window = match status.waiting_for.as_ref().and_then(|it| NodeReason::parse(&it.reason)) {
+        Some(reason) => matches!(reason, NodeReason::AwaitingWindow | NodeReason::WindowTooShort),
+        None => status.waiting_for.is_none() && status.phase == Some(PlanPhase::Scheduled) && phase.is_none(),
+    };
+    let window = status.next_window.as_ref().filter(|_| awaits_window);
+    let next_node = window.map(|at| local_instant(at.0, draft.plan.spec.time_zone().as_ref()));
+    // The reason of that wait is NodeNotBack, also for a node that is back with a fault.
+    let next_node = next_node.or_else(|| (!status.stopped_by.is_empty()).then(|| "NodeFailed".to_owned()));
+    Some(Columns { phase, next_node }).filter(|columns| *columns != Columns::default())
+}

@@ -1,0 +1,61 @@
+//! What a run has cost although it may have succeeded. These problems are no warnings, so they cause no Event.
+
+use std::collections::BTreeSet;
+
+use crate::api::{Problem, ProblemReason};
+use crate::cluster::{Cluster, Pod, RestartPolicy};
+use crate::planner::context::Context;
+use crate::planner::messages;
+use crate::planner::pods::impact::{has_own_work, workload_name};
+use crate::planner::stored::plan_state::PlanState;
+
+/// Names all work that the run has cut off, if the evictions since the last status have added some.
+pub fn cut_off_work(state: &PlanState, ctx: &Context<'_>) -> Option<Problem> {
+    let mut evicted = Vec::new();
+    for (node, _) in state.in_progress() {
+        let uids: BTreeSet<_> = ctx.memory.evictions.unreported_of(node).map(|it| &it.pod).collect();
+        if !uids.is_empty() {
+            let pods = ctx.cluster.pods_on(node).filter(|pod| has_own_work(pod) && !pod.finished_by_itself());
+            evicted.extend(
+                pods.filter(|pod| uids.contains(&pod.uid)).map(|pod| workload_name(ctx.cluster, pod)),
+            );
+        }
+    }
+    evicted.first()?;
+    let known =
+        state.warnings.iter().filter(|it| it.has(ProblemReason::WorkCutOff)).flat_map(|it| &it.objects);
+    let all = Vec::from_iter(known.cloned().chain(evicted).collect::<BTreeSet<_>>());
+    Some(Problem::warning(ProblemReason::WorkCutOff, messages::impact::work_cut_off(&all)).about(all))
+}
+
+/// Names the workloads that have got a pod on one of these nodes during the run, and have all their replicas there.
+pub fn shared_nodes<'n>(
+    state: &PlanState,
+    ctx: &Context<'_>,
+    nodes: impl Iterator<Item = &'n str>,
+) -> Option<Problem> {
+    let run = state.started_at?..=state.finished?.0;
+    if !ctx.mode.mentions_spec || ctx.cluster.node_count() < 2 {
+        return None;
+    }
+    let mut workloads = BTreeSet::new();
+    let mut shared = BTreeSet::new();
+    for node in nodes {
+        let new = ctx.cluster.pods_on(node).filter(|pod| pod.created.is_some_and(|at| run.contains(&at)));
+        for pod in new.filter(|pod| has_all_replicas_beside_it(ctx.cluster, pod)) {
+            workloads.insert(workload_name(ctx.cluster, pod));
+            shared.insert(node);
+        }
+    }
+    let workloads = Vec::from_iter(workloads);
+    let message = messages::impact::replicas_share_node(&workloads)?;
+    Some(Problem::warning(ProblemReason::ReplicasShareNode, message).on(shared).about(workloads))
+}
+
+fn has_all_replicas_beside_it(cluster: &Cluster, pod: &Pod) -> bool {
+    let Some(owner) = cluster.workload_of(pod).filter(|_| pod.restart_policy == RestartPolicy::Always) else {
+        return false;
+    };
+    let replicas = || cluster.pods_of(&owner.uid).filter(|it| !it.terminating() && !it.finished());
+    !pod.stays() && replicas().nth(1).is_some() && replicas().all(|it| it.node == pod.node)
+}
