@@ -8,6 +8,7 @@ mod case;
 mod chat;
 mod checks;
 mod command_limits;
+mod dashboard;
 mod dead_nodes;
 mod deletions;
 mod drain_command;
@@ -134,6 +135,7 @@ pub fn tests() -> Result<Vec<Test>> {
         twins::cases(),
         checks::cases(),
         prometheus::cases(),
+        dashboard::cases(),
         jobs::cases(),
         terminal::cases(),
         new_plans::cases(),

@@ -78,7 +78,7 @@ async fn a_query_holds_and_releases_a_plan(env: CaseEnv) -> Result<()> {
 }
 
 /// Starts Prometheus under a path prefix, with one target and one alert.
-async fn start_prometheus(env: &CaseEnv, address: &str, target: SocketAddr) -> Result<Child> {
+pub(super) async fn start_prometheus(env: &CaseEnv, address: &str, target: SocketAddr) -> Result<Child> {
     let program = Command::new(in_repository("e2e/testbed")).arg("prometheus").output().await?;
     ensure!(program.status.success(), "{}", String::from_utf8_lossy(&program.stderr));
     let dir = env.installation.testbed.dir();
@@ -137,7 +137,7 @@ async fn an_alert_holds_a_plan_back(env: CaseEnv) -> Result<()> {
     let mut checks = sample.pointer("/spec/checks").cloned().context("no checks")?;
     checks[0]["for"] = json!("1s");
     let plan = env.plan("plan", with_checks(&a, checks)).await?;
-    says(&plan, &["fails since", "the query returns 1 series: DiskBroken"]).await?;
+    says(&plan, &["does not pass", "the query returns 1 series: DiskBroken"]).await?;
     env.ensure_untouched(&nodes, &a)?;
     is_broken.store(false, Ordering::Relaxed);
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;

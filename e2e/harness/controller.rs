@@ -203,6 +203,11 @@ impl Controller {
         self.child.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// Returns the address of its metrics and probes.
+    pub fn address(&self) -> SocketAddr {
+        self.address
+    }
+
     /// Returns the response to a GET.
     pub async fn get(&self, path: &str) -> Result<String> {
         let address = self.address;

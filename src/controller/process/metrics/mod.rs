@@ -1,10 +1,12 @@
 //! The controller's metrics. `docs/metrics.md` describes each one, and a test compares that page with this module.
 //!
-//! Labels have fixed values, except for the names of plans and of the 50 budgets that block longest. Series with such a
+//! Labels have fixed values, except for the names of plans, of nodes and of the 50 budgets that block longest. Series with such a
 //! name are computed at each scrape, so they end with the plan or the wait.
 
 mod labels;
+mod nodes;
 mod plans;
+mod runs;
 #[cfg(test)]
 mod tests;
 
@@ -12,8 +14,8 @@ pub use labels::{EventResult, EvictionCause, PLAN_KIND, WriteResult, watched_kin
 
 use std::borrow::Cow;
 use std::fmt;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
 use foldhash::HashMap;
@@ -254,9 +256,9 @@ impl Metrics {
         self.plans.set_cordoned(nodes);
     }
 
-    /// Reads the last successful maintenance of the nodes that have changed after the change with this number, or of all nodes.
+    /// Reads the nodes that have changed after the change with this number, or of all nodes.
     pub fn update_successes(&self, cluster: &Cluster, since: Option<u64>) {
-        self.plans.update_successes(cluster, since);
+        self.plans.nodes.lock().unwrap_or_else(PoisonError::into_inner).update(cluster, since);
     }
 
     /// Counts nodes that the survey of other drains has looked at.

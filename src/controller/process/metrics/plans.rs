@@ -18,13 +18,15 @@ use prometheus_client::metrics::MetricType;
 use prometheus_client::metrics::gauge::ConstGauge;
 use prometheus_client::registry::Unit;
 
+use super::nodes::Nodes;
+use super::runs;
 use crate::api::{
     DrainPlan, DrainPlanStatus, Finding, Needs, NodePhase, NodeStatus, Outlook, PlanPhase, Reason,
     StallReason, WaitingPod, condition, syntax,
 };
-use crate::cluster::{BudgetKey, Cluster, Text};
+use crate::cluster::BudgetKey;
 use crate::other_drains::{Blocker, Stuck};
-use crate::planner::{CordonedNode, Waits, last_success};
+use crate::planner::{CordonedNode, Waits};
 
 /// Maximum number of budgets that metrics name. A cluster may have any number of them.
 const MAX_BUDGETS: usize = 50;
@@ -49,8 +51,7 @@ pub struct PlanSeries {
     held_nodes: Arc<Mutex<Vec<(BudgetKey, usize)>>>,
     other_drains: Arc<Mutex<Vec<Stuck>>>,
     cordoned: Arc<Mutex<Vec<CordonedNode>>>,
-    /// The last successful maintenance of each node that has had one.
-    successes: Arc<Mutex<BTreeMap<Text, Success>>>,
+    pub(super) nodes: Arc<Mutex<Nodes>>,
     is_leader: Arc<AtomicBool>,
 }
 
@@ -64,13 +65,6 @@ struct PlanSample {
 /// Since when a budget has blocked a pod, by namespace, budget and pod. A new reason of the same budget does not reset
 /// the time.
 type BlockedPods = BTreeMap<(String, String, String), Timestamp>;
-
-/// The last success of a node, and the annotation that it was parsed from.
-#[derive(Debug)]
-struct Success {
-    record: Text,
-    at: Option<Timestamp>,
-}
 
 impl PlanSeries {
     /// Replaces all plans; see [`super::Metrics::set_plans`].
@@ -113,46 +107,6 @@ impl PlanSeries {
         *self.cordoned.lock().unwrap_or_else(PoisonError::into_inner) = nodes;
     }
 
-    /// Reads the records of nodes; see [`super::Metrics::update_successes`].
-    pub fn update_successes(&self, cluster: &Cluster, since: Option<u64>) {
-        let mut successes = self.successes.lock().unwrap_or_else(PoisonError::into_inner);
-        let names: Vec<&Text> =
-            if let Some(changed) = since.and_then(|since| cluster.nodes_changed_since(since)) {
-                changed.collect()
-            } else {
-                successes.clear();
-                cluster.nodes().map(|node| &node.name).collect()
-            };
-        for name in names {
-            let known = successes.remove(name);
-            if let Some(node) = cluster.node(name)
-                && let Some(record) = node.annotations.get(crate::api::names::MAINTENANCE)
-            {
-                let at = known
-                    .filter(|known| known.record == *record)
-                    .map_or_else(|| last_success(node), |known| known.at);
-                successes.insert(name.clone(), Success { record: record.clone(), at });
-            }
-        }
-    }
-
-    fn encode_successes(&self, encoder: &mut DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
-        let help = "When the last successful maintenance of a node has ended. The plan may be deleted.";
-        let mut family = encoder.encode_descriptor(
-            "node_last_success_timestamp",
-            help,
-            Some(&Unit::Seconds),
-            MetricType::Gauge,
-        )?;
-        if self.is_leader.load(Ordering::Relaxed) {
-            for (node, success) in self.successes.lock().unwrap_or_else(PoisonError::into_inner).iter() {
-                let Some(at) = success.at else { continue };
-                ConstGauge::new(at.as_second()).encode(family.encode_family(&[("node", &**node)])?)?;
-            }
-        }
-        Ok(())
-    }
-
     /// Forgets everything when this replica is no longer the leader.
     pub fn set_leader(&self, is_leader: bool) {
         self.is_leader.store(is_leader, Ordering::Relaxed);
@@ -177,7 +131,6 @@ impl PlanSeries {
         encode_phases(plans, encoder)?;
         encode_not_back(plans, encoder)?;
         encode_cordoned(cordoned, encoder)?;
-        self.encode_successes(encoder)?;
         encode_needs(plans, now, encoder)?;
         encode_nodes(plans, encoder)?;
         encode_waits(plans, others, encoder)?;
@@ -191,7 +144,17 @@ impl PlanSeries {
 
 impl Collector for PlanSeries {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
-        self.encode_at(Timestamp::now(), &mut encoder)
+        let now = Timestamp::now();
+        self.encode_at(now, &mut encoder)?;
+        // Thousands of nodes are encoded from copies, so that no decision waits for a scrape.
+        let (mut plans, mut nodes) = (Vec::new(), Nodes::default());
+        if self.is_leader.load(Ordering::Relaxed) {
+            let samples = self.plans.lock().unwrap_or_else(PoisonError::into_inner);
+            plans.extend(samples.iter().map(|sample| Arc::clone(&sample.plan)));
+            nodes = self.nodes.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        }
+        runs::encode(&plans, now, &mut encoder)?;
+        nodes.encode(&plans, now, &mut encoder)
     }
 }
 

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::*;
 use crate::api::{DrainPlanStatus, Outlook, Reason};
 
+mod of_nodes;
 mod page;
 
 /// Returns the value of a series.

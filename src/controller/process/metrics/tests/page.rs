@@ -8,8 +8,23 @@ use super::*;
 type Described = BTreeMap<String, (String, BTreeMap<String, BTreeSet<String>>)>;
 
 /// Labels without a fixed set of values.
-const FREE: [&str; 10] =
-    ["version", "reason", "outlook", "method", "code", "plan", "node", "namespace", "budget", "finding"];
+const FREE: [&str; 15] = [
+    "version",
+    "reason",
+    "outlook",
+    "method",
+    "code",
+    "plan",
+    "node",
+    "namespace",
+    "budget",
+    "finding",
+    "kernel",
+    "kubelet",
+    "work",
+    "stage",
+    "severity",
+];
 
 fn maintained_cluster() -> crate::cluster::Cluster {
     let record = serde_json::json!({"plan": "p", "claim": "", "routine": true, "spec": "", "timeout": "1h", "state": "Ended",
@@ -17,6 +32,7 @@ fn maintained_cluster() -> crate::cluster::Cluster {
         "before": {"kernel": "", "kubelet": ""}, "baseline": {}});
     let mut node = crate::cluster::Node { name: "a".into(), ..Default::default() };
     node.annotations.insert(crate::api::names::MAINTENANCE.into(), record.to_string().into());
+    node.labels = crate::cluster::Labels::new([(crate::api::names::REBOOT_REQUIRED.into(), "true".into())]);
     let mut cluster = crate::cluster::Cluster::default();
     cluster.apply_node(node);
     cluster
@@ -28,7 +44,7 @@ fn registered() -> Described {
     let waits = Waits::from([(EXHAUSTED, 1)]);
     let mut plan = running("a", &[("web", "BudgetExhausted", ago(60))]);
     std::sync::Arc::make_mut(&mut plan).status.as_mut().unwrap().needs = Some(crate::api::Needs::default());
-    metrics.set_plans(vec![plan], &HashMap::from_iter([("uid-a", &waits)]));
+    metrics.set_plans(vec![plan, super::of_nodes::rebooting()], &HashMap::from_iter([("uid-a", &waits)]));
     let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
     metrics.set_held_nodes(vec![(budget.clone(), 1)]);
     metrics.set_budget_problems(vec![(budget, Finding::NeverAllows)]);
