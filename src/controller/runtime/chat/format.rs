@@ -57,8 +57,16 @@ fn inert(text: &str) -> String {
         word == "&" || (word.chars().all(is_harmless) && !has_domain && word.matches(':').count() < 2)
     };
     let text = defused(text);
-    let words =
-        text.split(' ').map(|word| if is_plain(word) { word.to_owned() } else { format!("`{word}`") });
+    let as_code = |word: &str| {
+        // The punctuation of the sentence stays outside.
+        let rest = word.trim_start_matches('(');
+        let code = rest.trim_end_matches([')', ':', ',', ';', '.']);
+        match (word.strip_suffix(rest), rest.strip_prefix(code)) {
+            (Some(before), Some(after)) if !is_plain(code) => format!("{before}`{code}`{after}"),
+            _ => format!("`{word}`"),
+        }
+    };
+    let words = text.split(' ').map(|word| if is_plain(word) { word.to_owned() } else { as_code(word) });
     words.collect::<Vec<_>>().join(" ")
 }
 
@@ -175,6 +183,14 @@ mod tests {
         let formats = [ChatFormat::Slack, ChatFormat::Teams, ChatFormat::GoogleChat];
         let payloads = formats.map(|format| format.payload(&message).to_string().replace('\u{200b}', "¦"));
         insta::assert_snapshot!(payloads.join("\n\n"));
+    }
+
+    #[test]
+    fn punctuation_stays_outside_of_code() {
+        assert_eq!(
+            inert("3m (timeouts.maintenance): set pods.surge:"),
+            "3m (`timeouts.maintenance`): set `pods.surge`:"
+        );
     }
 
     #[test]

@@ -126,7 +126,7 @@ mod tests {
     #[test]
     fn without_that_format_the_options_are_ours_and_the_text_is_defused() {
         let sent = request("generic+https://h/a?Template=json&title=x", None);
-        assert!(sent.starts_with(r#"POST https://h/a application/json {"#), "{sent}");
+        assert!(sent.starts_with("POST https://h/a application/json {"), "{sent}");
         assert!(
             sent.contains(r#""message":"lab: {"#)
                 && sent.contains(r#""title":"x""#)
