@@ -9,7 +9,7 @@ use super::values::Values;
 use crate::api::words::list;
 
 const METRIC: &str = "kured_reboot_required";
-const OUR_METRIC: &str = r#"drainplan_plan_nodes_needed{plan="drainplan-reboot"}"#;
+const OUR_METRIC: &str = r#"group by (node) (drainplan_node_need_timestamp_seconds{work="Reboot"})"#;
 /// The beginnings of labels that name kured or its installer. Prometheus selects a monitor by the others.
 const OWN_LABELS: [&str; 6] = [
     "app.kubernetes.io/",

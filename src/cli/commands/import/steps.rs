@@ -37,11 +37,11 @@ pub fn text(kured: &Kured, values: &Values, asked: &Asked<'_>, flags: &ClusterFl
     let (install, mut commands) = install(tool, flags);
     commands.push(status.clone());
     steps.push((format!("{install} The plan reboots nothing while kured runs. Correct each other line with ✗ in its status."), commands));
-    let (remove, mut commands) = remove(kured, manager, flags);
+    let (remove, mut commands) = remove(kured, manager.as_ref(), flags);
     commands.push(status);
     let keep = values.keep.as_ref().map(|writer| format!(" But {writer} must stay.")).unwrap_or_default();
     steps.push((
-        format!("{remove}{keep} If a node needs a reboot and a window is open, its drain then begins. The status names any node that kured has left cordoned."),
+        format!("Wait until kured has no node cordoned. {remove}{keep} If a node needs a reboot and a window is open, its drain then begins. The status names any node that kured has left cordoned."),
         commands,
     ));
 
@@ -134,8 +134,8 @@ fn store_url(kured: &Kured, origin: &Origin, tool: Option<GitTool>, flags: &Clus
 
 fn install(tool: Option<GitTool>, flags: &ClusterFlags) -> Step {
     match tool {
-        Some(GitTool::Flux) => ("Commit drainplan.yaml into a folder that Flux applies.".into(), Vec::new()),
-        Some(GitTool::ArgoCd) => ("Commit drainplan.yaml beside your other Applications.".into(), Vec::new()),
+        Some(GitTool::Flux) => ("Commit drainplan.yaml into a folder that Flux applies, and wait for that.".into(), Vec::new()),
+        Some(GitTool::ArgoCd) => ("Commit drainplan.yaml beside your other Applications, and wait for its sync. Argo CD also needs our health script (docs/git.md).".into(), Vec::new()),
         // An installed drainplan may have values that no file has.
         None => (
             "Install drainplan, with the REGISTRY and the VERSION of your packages.".into(),
@@ -149,7 +149,7 @@ fn install(tool: Option<GitTool>, flags: &ClusterFlags) -> Step {
 }
 
 /// A DaemonSet that is only deleted comes back with the next run of its tool.
-fn remove(kured: &Kured, manager: Option<GitManager<'_>>, flags: &ClusterFlags) -> Step {
+fn remove(kured: &Kured, manager: Option<&GitManager<'_>>, flags: &ClusterFlags) -> Step {
     if let Some(GitManager { tool, kind, name }) = manager {
         return (
             format!(

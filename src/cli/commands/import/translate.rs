@@ -7,7 +7,7 @@ use super::find::Kured;
 use super::flags::{Flags, invalid};
 use super::values::{Values, duration};
 use super::{chat, monitoring, nodes, pod, sentinel, window};
-use crate::api::names;
+use crate::api::{names, shell_word};
 use crate::cli::args::label_selector::PodLabels;
 
 /// The flags that are only about kured's own process and lock. Since it uses shoutrrr, kured ignores those for Slack.
@@ -188,8 +188,11 @@ fn others(kured: &Kured, flags: &Flags, values: &mut Values) {
     if flags.is_on("annotate-nodes") {
         values.differ("--annotate-nodes: the annotations are drainplan.dev/reboot-required-since and drainplan.dev/plan.");
     }
-    if flags.text("prefer-no-schedule-taint").is_some() {
-        values.differ("--prefer-no-schedule-taint: the taint is drainplan.dev/pending. Remove kured's taint from nodes that still have it.");
+    if let Some(taint) = flags.text("prefer-no-schedule-taint") {
+        values.differ(format!(
+            "--prefer-no-schedule-taint: the taint is drainplan.dev/pending. When kured is gone, remove its own: kubectl taint nodes --all {}",
+            shell_word(&format!("{taint}-"))
+        ));
     }
     let lock = flags.text("lock-annotation").unwrap_or("weave.works/kured-node-lock");
     if kured
