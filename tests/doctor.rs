@@ -70,6 +70,13 @@ fn app(replicas: u8) -> String {
 }
 
 #[test]
+fn says_once_that_a_single_replica_is_down() {
+    let folder = Folder::new("single", &[("app.yaml", &(deployment(1) + &budget("minAvailable: 1")))]);
+    let (_, printed) = folder.doctor(&[]);
+    assert_eq!(printed.matches("its only pod").count(), 1, "{printed}");
+}
+
+#[test]
 fn knows_all_kinds_that_make_pods() {
     let (two, one) = (budget("minAvailable: 2"), budget("maxUnavailable: 1"));
     let job = |name: &str, spec: &str| {

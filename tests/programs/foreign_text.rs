@@ -96,8 +96,9 @@ fn names_on_the_command_line_and_in_files_reach_no_other_path() {
     }
     for command in ["drain", "status", "stop"] {
         assert_eq!(home.plugin(&[command, "a?b#c"]).code, Some(1));
-        let path = server.next().path;
-        assert!(path.ends_with("s/a%3Fb%23c"), "{path}");
+        let mut paths = server.paths();
+        paths.retain(|path| path != "/api/v1/nodes");
+        assert!(paths[0].ends_with("s/a%3Fb%23c"), "{paths:?}");
     }
 }
 

@@ -68,7 +68,7 @@ pub struct Global {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Format {
     Table,
-    /// A table with more columns. Only `nodes` has this format.
+    /// A table with more columns. Only `nodes`, `explain` and `drain --dry-run` have this format.
     Wide,
     Json,
     Yaml,
@@ -241,6 +241,9 @@ pub struct Lab {
 /// Arguments of `doctor`.
 #[derive(Debug, Args)]
 pub struct Doctor {
+    /// Look only at these PodDisruptionBudgets, each as NAME or NAMESPACE/NAME.
+    #[arg(value_name = "PDB", conflicts_with_all = ["from", "restore"])]
+    pub names: Vec<String>,
     /// Correct the PodDisruptionBudgets.
     ///
     /// The command shows the changes, asks for confirmation, and saves a backup file for --restore.
@@ -385,9 +388,13 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         let problem = "only forecast prints a page: use -o json or -o yaml";
         return Err(Cli::command().error(ErrorKind::InvalidValue, problem));
     }
-    if cli.global.output == Format::Wide && !matches!(cli.command, Command::Nodes(_)) {
-        return Err(Cli::command()
-            .error(ErrorKind::InvalidValue, "only nodes has more columns: use -o json or -o yaml"));
+    let has_wide = match &cli.command {
+        Command::Drain(drain) => drain.dry_run != drain::DryRun::None,
+        other => matches!(other, Command::Nodes(_) | Command::Explain(_)),
+    };
+    if cli.global.output == Format::Wide && !has_wide {
+        let problem = "only nodes, explain and drain --dry-run have more columns: use -o json or -o yaml";
+        return Err(Cli::command().error(ErrorKind::InvalidValue, problem));
     }
     if let Command::Drain(drain) = &cli.command {
         drain

@@ -48,11 +48,20 @@ pub struct Reboot {
     /// Do not ask for confirmation.
     #[arg(short, long)]
     pub yes: bool,
+    /// Say why the nodes are rebooted, such as CVE-2027-1234. The chat and `nodes -o wide` show it with your user name.
+    #[arg(long, value_name = "TEXT", value_parser = reason)]
+    pub reason: Option<String>,
     /// Name of the new DrainPlan [default: reboot-DATE-TIME].
     #[arg(long, value_name = "NAME", value_parser = plan_name)]
     pub name: Option<String>,
     #[command(flatten)]
     pub spec: SpecFlags,
+}
+
+fn reason(text: &str) -> Result<String, String> {
+    let most = crate::planner::Requester::MAX_TEXT;
+    let is_usable = !text.trim().is_empty() && text.len() <= most;
+    is_usable.then(|| text.to_owned()).ok_or_else(|| format!("write a text of at most {most} bytes"))
 }
 
 /// Hides the flags of `create` that describe something else than one reboot.

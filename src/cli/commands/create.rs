@@ -9,17 +9,21 @@ use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
 use crate::cli::args::plan_flags::Create;
 use crate::cli::read::live::Live;
+use crate::cli::read::node_names;
 use crate::cli::steps::new_plan::{manifest, selected, send};
 use crate::cli::terminal::output::{Outcome, say, warn};
 
 pub async fn run(global: &Global, arguments: &Create) -> anyhow::Result<Outcome> {
-    let plan = manifest(&arguments.name, &arguments.spec.to_spec(None)?)?;
+    let mut spec = arguments.spec.to_spec(None)?;
+    let mut plan = manifest(&arguments.name, &spec)?;
     let live = match arguments.dry_run {
         DryRun::Client => None,
         DryRun::None | DryRun::Server => Some(Live::connect(global).await?),
     };
     if let Some(live) = &live {
         say(global.output, &live.context_line());
+        node_names::complete_in(live, &mut spec).await?;
+        plan = manifest(&arguments.name, &spec)?;
         warn_of_typos(live, &serde_json::from_value(plan.clone())?).await;
     }
     let exists = format!(

@@ -9,12 +9,12 @@ use jiff::Timestamp;
 use crate::api::{
     DrainPlan, DrainPlanStatus, Eviction, Outlook, PodPolicy, Problem, Reason, Wording, compose,
 };
-use crate::cli::args::{Explain, Global, Scope, Which};
+use crate::cli::args::{Explain, Format, Global, Scope, Which};
 use crate::cli::read::source::{Source, whole_name};
 use crate::cli::show::explain_report::ExplainReport;
-use crate::cli::show::explain_table;
 use crate::cli::show::plan_problems;
 use crate::cli::show::problems::Pen;
+use crate::cli::show::{explain_causes, explain_table};
 use crate::cli::steps::try_evictions;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
@@ -29,7 +29,7 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
     let mut selection = Selection::of(global, arguments, &source)?;
     let cluster = source.read(&selection.scope()).await?;
     if let Selection::Node(name, _) = &mut selection {
-        *name = whole_name(&cluster, name).to_owned();
+        *name = whole_name(&cluster, name)?.to_owned();
     }
     let mut memory = Memory::default();
     let pods = selection.pods(&cluster)?;
@@ -66,10 +66,16 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
     if let Selection::Node(name, _) = &selection {
         report.problems.extend(about_node(&plans, name).cloned());
     }
-    let of_node = Pen { layout, wording: Wording::of_plans(plans.iter(), layout.now) }.all(&report.problems);
+    let names = cluster.nodes().map(|node| &*node.name);
+    let pen = &Pen { layout, wording: Wording::of_plans(plans.iter(), layout.now).with_nodes(names) };
     let is_one = matches!(selection, Selection::Pod(_));
     Outcome::of(global.output, &report, exit, || {
-        of_node + &explain_table::text(&report, is_one, table::width())
+        let pods = if is_one || global.output == Format::Wide {
+            explain_table::text(&report, is_one, table::width())
+        } else {
+            explain_causes::text(&report, pen)
+        };
+        pen.all(&report.problems) + &pods
     })
 }
 

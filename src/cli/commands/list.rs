@@ -44,12 +44,12 @@ fn table(plans: &[PlanSummary], width: usize) -> String {
     for plan in plans {
         table.row(vec![
             plan.name.clone(),
-            or_dash(plan.phase.map(|phase| format!("{phase:?}"))),
+            or_dash(plan.columns.phase.clone().or(plan.phase.map(|phase| format!("{phase:?}")))),
             or_dash(plan.progress.clone()),
             plan.pods_waiting.to_string(),
             or_dash(plan.blocked_on.clone()),
             or_dash(plan.expected_end.as_ref().map(|at| table::instant(at.0))),
-            or_dash(plan.waiting_for.as_ref().map(|waiting| waiting.reason.clone())),
+            or_dash(plan.columns.next_node.clone().or(plan.waiting_for.as_ref().map(|it| it.reason.clone()))),
             or_dash(plan.created_at.as_ref().map(|at| span(Timestamp::now().duration_since(at.0)))),
         ]);
     }

@@ -38,7 +38,8 @@ pub async fn run(global: &Global, arguments: &Nodes) -> anyhow::Result<Outcome> 
     read_agents(&source, &mut cluster).await;
     let now = Timestamp::now();
     let audit = Audit::new(plans.as_deref(), now).with_agents(&cluster);
-    let wanted: Vec<&str> = arguments.names.iter().map(|name| whole_name(&cluster, name)).collect();
+    let wanted: Vec<&str> =
+        arguments.names.iter().map(|name| whole_name(&cluster, name)).collect::<Result<_, _>>()?;
     for name in &wanted {
         ensure!(cluster.node(name).is_some(), "there is no node {name}");
     }
@@ -171,6 +172,7 @@ fn rows(pen: &Pen<'_>, nodes: &[NodeReport], is_wide: bool) -> String {
         vec!["NODE", "KERNEL", "NEEDED", "NEXT", if is_narrow { "LAST" } else { "LAST MAINTENANCE" }];
     if is_wide {
         header.extend(["KUBELET", "LAST FAILURE"]);
+        header.extend(nodes.iter().find_map(request_of).map(|_| "LAST REQUEST"));
     }
     let mut table = Table::new(&header, pen.layout.width);
     for node in nodes {
@@ -210,9 +212,18 @@ fn rows(pen: &Pen<'_>, nodes: &[NodeReport], is_wide: bool) -> String {
             last,
             node.kubelet_version.clone(),
             failure,
+            request_of(node).unwrap_or_else(|| "-".to_owned()),
         ]);
     }
     table.render()
+}
+
+/// Says who has asked for the last maintenance, and why.
+fn request_of(node: &NodeReport) -> Option<String> {
+    let last = node.last_maintenance.as_ref()?;
+    let parts: Vec<&str> =
+        [&last.requested_by, &last.reason].into_iter().flatten().map(String::as_str).collect();
+    (!parts.is_empty()).then(|| parts.join(": "))
 }
 
 /// Explains each blocker once, with its nodes.
@@ -253,7 +264,7 @@ fn about_plans(nodes: &[NodeReport], plans: &[DrainPlan], now: Timestamp) -> Vec
     let mut problems = Vec::new();
     for plan in plans.iter().filter(is_awaited) {
         let all = plan.status.iter().flat_map(plan_problems::of_status);
-        problems.extend(all.filter(|it| it.foreseen && it.is_error() && !it.message.text().is_empty()));
+        problems.extend(all.filter(|it| it.foreseen && it.is_error() && !it.message.is_empty()));
         problems.extend(plan_problems::exclusion(plan, now));
     }
     problems

@@ -6,6 +6,7 @@ pub mod gitops;
 pub mod kustomize;
 pub mod lists;
 pub mod live;
+pub mod node_names;
 pub mod object_fields;
 pub mod plans;
 pub mod request_errors;

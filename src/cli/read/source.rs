@@ -179,9 +179,8 @@ impl Source {
 }
 
 /// Completes the name of a node that a screen has shown without its domain.
-pub fn whole_name<'a>(cluster: &'a Cluster, name: &'a str) -> &'a str {
-    let domain = cluster.node_domain();
-    cluster.node(name).or_else(|| cluster.node(&format!("{name}{domain}"))).map_or(name, |node| &node.name)
+pub fn whole_name<'a>(cluster: &'a Cluster, name: &'a str) -> anyhow::Result<&'a str> {
+    super::node_names::whole(cluster.nodes().map(|node| &*node.name), name)
 }
 
 /// Reads a cluster with all that a forecast needs, and its plans.

@@ -6,11 +6,11 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use serde::Serialize;
 
-use crate::api::{ClusterFlags, Outlook, PlanWarning, PodPolicy, Problem, Remedy};
+use crate::api::{ClusterFlags, Message, Outlook, PlanWarning, PodPolicy, Problem, Remedy};
 use crate::cluster::{BudgetKey, Cluster, Pod, PodKey};
 use crate::explain::{Clock, Explainer, Judgement, Treatment, Wait};
 use crate::memory::Memory;
-use crate::planner::{Claim, Settings};
+use crate::planner::{Claim, Settings, workload_name};
 
 /// The response to a dry-run eviction.
 #[derive(Debug, Clone, Serialize)]
@@ -53,9 +53,15 @@ pub struct PodReport {
     pub outlook: Option<Outlook>,
     pub message: String,
     pub remedy: String,
+    /// The message with its times.
+    #[serde(skip)]
+    pub said: Message,
     /// The remedy with its command.
     #[serde(skip)]
     pub step: Option<Remedy>,
+    /// Such as `Deployment shop/web`.
+    #[serde(skip)]
+    pub workload: String,
 }
 
 /// The expected response to an eviction, whatever the action is.
@@ -113,7 +119,9 @@ impl ExplainReport {
                 )
             });
             PodReport {
+                said: judgement.wait.as_ref().map(|wait| wait.message.clone()).unwrap_or_default(),
                 step: judgement.wait.as_ref().map(Wait::next_step),
+                workload: workload_name(cluster, pod),
                 namespace: pod.namespace.to_string(),
                 name: pod.name.to_string(),
                 node: pod.node.as_ref().map(ToString::to_string),

@@ -1,4 +1,4 @@
-//! The report of `explain` as a table. Pods that wait for the same reason form a group; the worst groups come first.
+//! The report of `explain` as a table, for one pod and for `-o wide`. Pods that wait for the same reason form a group; the worst groups come first.
 
 use std::cmp::Reverse;
 
@@ -34,7 +34,7 @@ pub fn text(report: &ExplainReport, is_one: bool, width: usize) -> String {
 }
 
 /// Says that plans decide when they evict the pods that can be evicted now.
-fn plans(report: &ExplainReport, width: usize) -> String {
+pub(super) fn plans(report: &ExplainReport, width: usize) -> String {
     let mut table = Table::new(&[], width);
     for (plan, nodes) in &report.plans {
         let nodes: Vec<String> = nodes.iter().cloned().collect();
@@ -79,8 +79,7 @@ fn show(table: &mut Table, group: &[&PodReport], flags: &ClusterFlags, verified:
     if more > 0 {
         table.sentence(&format!("and {more} more for the same reason (-o yaml shows them)"));
     }
-    let differ = group.iter().any(|pod| pod.message != first.message);
-    let whose = if differ { format!("{}: ", first.name) } else { String::new() };
+    let whose = if group.len() > 1 { format!("{}: ", first.name) } else { String::new() };
     table.shortened("  ", &format!("{whose}{}", first.message), MAX_MESSAGE_LINES, FULL_TEXT);
     if let Some(step) = &first.step {
         table.shortened("→ ", &step.text, MAX_REMEDY_LINES, FULL_TEXT);
@@ -105,7 +104,7 @@ fn counted(groups: &[&[&PodReport]]) -> String {
     counts.iter().map(|(reason, count)| format!("{count} {reason}")).collect::<Vec<_>>().join(", ")
 }
 
-fn summary(report: &ExplainReport, waiting: usize) -> String {
+pub(super) fn summary(report: &ExplainReport, waiting: usize) -> String {
     let ignored = report.pods.iter().filter(|pod| pod.action == "Ignore").count();
     let free = report.pods.iter().filter(|pod| pod.reason.is_none() && pod.action != "Ignore").count();
     let count =

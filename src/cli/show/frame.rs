@@ -4,10 +4,12 @@ use console::Style;
 use kube::ResourceExt as _;
 
 use super::plan_problems;
-use super::problems::Pen;
-use super::{headline, node_rows};
+use super::problems::{Pen, mark};
+use super::{headline, impact, node_rows};
 use crate::api::words::count;
-use crate::api::{Command, DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem, Wording, compose};
+use crate::api::{
+    Command, DrainPlan, DrainPlanStatus, Message, NodeReason, PlanPhase, Problem, Wording, compose,
+};
 use crate::cli::terminal::layout::Layout;
 
 /// The lines that the nodes keep beside many problems: a header, two rows, the number of the others, and a gap.
@@ -26,7 +28,7 @@ pub struct Subject<'a> {
 
 impl Subject<'_> {
     pub fn pen<'l>(&self, layout: &'l Layout) -> Pen<'l> {
-        let zone = self.plan.and_then(|plan| plan.spec.time_zone());
+        let zone = self.plan.and_then(|plan| plan.spec.time_zone()).or_else(|| layout.zone.clone());
         Pen { layout, wording: Wording::new(zone, layout.now).with_nodes_of(self.status) }
     }
 
@@ -35,9 +37,16 @@ impl Subject<'_> {
         let layout = pen.layout;
         let (mut lines, problems) = self.head(pen);
         let room = layout.height.unwrap_or(usize::MAX).saturating_sub(layout.rows(&lines));
-        let table = |room| match self.status.ended_run() {
-            Some(_) => Vec::new(),
-            None => node_rows::table(pen, self.plan.map(|plan| &plan.spec), self.status, room),
+        // Between two runs, the nodes matter as a result, or because one of them is in trouble.
+        let is_history = self.status.ended_run().is_some()
+            && headline::result(self.status).is_none()
+            && self.status.nodes.iter().all(|node| node_rows::trouble(self.status, node).is_none());
+        let table = |room| {
+            if is_history {
+                Vec::new()
+            } else {
+                node_rows::table(pen, self.plan.map(|plan| &plan.spec), self.status, room)
+            }
         };
         let for_nodes = if table(LEAST_NODES).is_empty() { 0 } else { LEAST_NODES };
         let problems = self.problems(pen, &problems, room.saturating_sub(for_nodes + 1));
@@ -61,11 +70,17 @@ impl Subject<'_> {
     /// Returns the verdict with the numbers, and the problems without the summary that the verdict has.
     pub fn head(&self, pen: &Pen<'_>) -> (Vec<String>, Vec<Problem>) {
         let mut problems = match self.plan {
-            Some(plan) => plan_problems::of_plan(plan, pen.wording.now),
+            Some(plan) => impact::in_one_line(plan, plan_problems::of_plan(plan, pen.wording.now)),
             None => self.status.problems().to_vec(),
         };
-        let worst = problems.first_mut().filter(|first| first.is_error());
+        let awaits_window = problems.iter().any(|it| it.has(NodeReason::AwaitingWindow));
+        let worst = problems.iter_mut().find(|it| it.is_trouble());
         let is_troubled = worst.is_some() || self.doubt.is_some();
+        let style = match &worst {
+            _ if self.doubt.is_some() => Style::new().red(),
+            Some(worst) => mark(worst.severity).1,
+            None => Style::new().green(),
+        };
         let mut title = match (self.plan, self.status.phase) {
             (Some(plan), _) => headline::of_plan(plan, self.status, worst.as_deref(), &pen.wording),
             (None, Some(PlanPhase::Completed)) => "Drained".to_owned(),
@@ -76,14 +91,17 @@ impl Subject<'_> {
         if let Some(worst) = worst.filter(|worst| !worst.summary.is_empty()) {
             title.extend([": ", &pen.wording.words(&std::mem::take(&mut worst.summary))]);
         }
-        problems.retain(|problem| !problem.summary.is_empty() || !problem.message.text().is_empty());
+        problems.retain(|problem| !problem.summary.is_empty() || !problem.message.is_empty());
         problems.splice(
             ..0,
             self.doubt.map(|why| Problem::error("Outdated", compose!("this view may be old. {}", why))),
         );
-        let style = if is_troubled { Style::new().red() } else { Style::new().green() };
         let mut lines = pen.prose("", &style.bold(), &title, usize::MAX);
-        let facts = headline::facts(self.plan, self.status, is_troubled || self.is_interrupted, &pen.wording);
+        let mut facts = headline::facts(self.plan, self.status, is_troubled, &pen.wording);
+        if !is_troubled && !self.is_interrupted {
+            // The problem has the time of the window already.
+            facts.extend(headline::outlook(self.plan.filter(|_| !awaits_window), self.status, &pen.wording));
+        }
         let mut rows: Vec<String> = Vec::new();
         for fact in facts {
             match rows.last_mut().filter(|row| row.chars().count() + 3 + fact.len() <= pen.layout.width) {

@@ -3,11 +3,13 @@
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use crate::api::words::{count, plural, span};
-use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, Problem, StopEnd, Wording, condition};
+use crate::api::words::{count, number, plural, span};
+use crate::api::{
+    DrainPlan, DrainPlanStatus, NodePhase, PlanPhase, Problem, StopEnd, WaitFor, Wording, condition,
+};
 use crate::planner::Calendar;
 
-/// Says in a few words what a plan does. `worst` is its first error.
+/// Says in a few words what a plan does. `worst` is its first trouble.
 pub fn of_plan(
     plan: &DrainPlan,
     status: &DrainPlanStatus,
@@ -34,10 +36,34 @@ pub fn of_plan(
         },
         (_, Some(worst)) => in_trouble(status, worst),
         (Some(PlanPhase::Running), None) => "is running",
+        (_, None) if let Some(done) = result(status) => &describe_result(plan, status, done),
         (_, None) if status.needs.as_ref().is_some_and(|needs| needs.needed == 0) => "has nothing to do",
         (Some(PlanPhase::Scheduled), None) => "is waiting",
     };
     format!("{} {state}", plan.name_any())
+}
+
+/// Returns how many nodes the last run of a repeating plan has maintained, if that is the latest news.
+pub fn result(status: &DrainPlanStatus) -> Option<i32> {
+    let last = status.ended_run().filter(|last| last.phase == PlanPhase::Completed)?;
+    let untouched = number(status.nodes.iter().filter(|node| node.is_up_to_date()).count());
+    let is_at_rest =
+        status.phase == Some(PlanPhase::Scheduled) && status.needs.as_ref().is_none_or(|it| it.needed == 0);
+    Some(last.node_counts.done.saturating_sub(untouched)).filter(|done| is_at_rest && *done > 0)
+}
+
+fn describe_result(plan: &DrainPlan, status: &DrainPlanStatus, done: i32) -> String {
+    let verb = match plan.spec.wait_for() {
+        WaitFor::Reboot => "rebooted",
+        WaitFor::Upgrade => "upgraded",
+        _ if plan.spec.has_maintenance() => "maintained",
+        _ => "drained",
+    };
+    let took = status
+        .ended_run()
+        .and_then(|last| Some(last.finished_at.0.duration_since(last.started_at.as_ref()?.0)));
+    let took = took.map(|took| format!(" in {}", span(took))).unwrap_or_default();
+    format!("has {verb} {}{took}", count(done, "node"))
 }
 
 fn in_trouble(status: &DrainPlanStatus, worst: &Problem) -> &'static str {
@@ -55,7 +81,7 @@ fn in_trouble(status: &DrainPlanStatus, worst: &Problem) -> &'static str {
     }
 }
 
-/// Returns the numbers of a run, or those of the wait for the next one. No end is promised beside an error.
+/// Returns the numbers of a run, or those of the wait for the next one.
 pub fn facts(
     plan: Option<&DrainPlan>,
     status: &DrainPlanStatus,
@@ -65,7 +91,9 @@ pub fn facts(
     let now = wording.now;
     let mut facts = Vec::new();
     let is_in_run = status.started_at.is_some() && status.ended_run().is_none();
-    if let Some(needs) = status.needs.as_ref().filter(|_| !is_in_run) {
+    if let Some(last) = status.ended_run().filter(|_| !is_troubled && result(status).is_some()) {
+        facts.push(format!("ended at {}", wording.time(last.finished_at.0)));
+    } else if let Some(needs) = status.needs.as_ref().filter(|_| !is_in_run) {
         let needed = usize::try_from(needs.needed).unwrap_or(0);
         facts.push(format!("{} {} the plan", count(needed, "node"), plural(needed, "needs", "need")));
         facts.extend((needs.kept_out > 0).then(|| format!("{} kept cordoned", needs.kept_out)));
@@ -87,12 +115,25 @@ pub fn facts(
     if let Some(last) = status.ended_run().filter(|_| is_troubled) {
         facts.push(format!("run {} ended with {}", last.run, last.node_counts));
     }
-    if is_troubled || status.finished_at.is_some() {
+    let draining = status.nodes.iter().filter(|node| node.phase == NodePhase::Draining);
+    let deadline = draining.filter_map(|node| Some(node.deadline.as_ref()?.0)).min();
+    if let Some(deadline) = deadline.filter(|_| plan.is_some_and(|plan| !plan.spec.suspend)) {
+        facts.push(format!("drain deadline {}", wording.time(deadline)));
+    }
+    facts
+}
+
+/// Returns when the next window of a plan opens, and when the run ends.
+pub fn outlook(plan: Option<&DrainPlan>, status: &DrainPlanStatus, wording: &Wording) -> Vec<String> {
+    let now = wording.now;
+    let mut facts = Vec::new();
+    if status.finished_at.is_some() {
         return facts;
     }
     let is_running = status.phase == Some(PlanPhase::Running);
     if let Some(plan) = plan.filter(|_| !is_running) {
-        facts.extend(awaited_window(plan, now).map(|opens| format!("next window {}", wording.time(opens))));
+        let opens = if result(status).is_some() { next_window(plan, now) } else { awaited_window(plan, now) };
+        facts.extend(opens.map(|opens| format!("next window {}", wording.time(opens))));
     }
     facts.extend(status.expected_end.as_ref().map(|end| match (is_running, end.0 > now) {
         (_, false) => "later than expected".to_owned(),

@@ -15,16 +15,20 @@ use crate::cli::terminal::table::padded;
 /// The width of the bar of a drain.
 const BAR: usize = 8;
 
-/// Returns at most `room` lines. Nodes with a problem keep their rows longest, and then those in progress.
+/// Returns the worst that is wrong with a node now.
+pub fn trouble<'s>(status: &'s DrainPlanStatus, node: &NodeStatus) -> Option<&'s Problem> {
+    status.problems().iter().find(|it| it.is_trouble() && !it.foreseen && it.is_on(&node.name))
+}
+
+/// Returns at most `room` lines. Nodes with a problem keep their rows longest, and then those in progress. Between two runs, one
+/// row stands for all nodes that are done.
 pub fn table(
     pen: &Pen<'_>,
     spec: Option<&DrainPlanSpec>,
     status: &DrainPlanStatus,
     room: usize,
 ) -> Vec<String> {
-    let trouble = |node: &NodeStatus| {
-        status.problems().iter().find(|it| it.is_error() && !it.foreseen && it.is_on(&node.name))
-    };
+    let trouble = |node: &NodeStatus| trouble(status, node);
     // `drain` prints a line for each node that has ended.
     let is_shown = |node: &&NodeStatus| {
         if spec.is_some() { node.phase != NodePhase::Pending } else { node.phase.is_in_progress() }
@@ -38,6 +42,13 @@ pub fn table(
     nodes.sort_by_cached_key(|node| {
         (trouble(node).is_none(), node.phase.has_ended(), Reverse(&node.finished_at))
     });
+    if status.ended_run().is_some() && pen.layout.height.is_some() {
+        let is_notable = |node: &NodeStatus| trouble(node).is_some() || node.phase != NodePhase::Done;
+        let example =
+            nodes.iter().find(|node| !is_notable(node) && !node.is_up_to_date()).map(|node| &node.name);
+        let example = example.filter(|_| !nodes.iter().any(|node| is_notable(node)));
+        nodes.retain(|node| is_notable(node) || Some(&node.name) == example);
+    }
     nodes.truncate(if total < room { room - 1 } else { room - 2 });
     nodes.sort_by_key(|node| (node.started_at.is_none(), &node.started_at, &node.name));
 
@@ -54,6 +65,7 @@ pub fn table(
     let more = total.saturating_sub(nodes.len());
     if more > 0 && spec.is_some() {
         let which = match pending {
+            0 if counts.done == counts.total => ", all done".to_owned(),
             0 => String::new(),
             _ if pending == more => ", not started".to_owned(),
             _ => format!(", {pending} of them not started"),
@@ -65,6 +77,7 @@ pub fn table(
 
 fn row(pen: &Pen<'_>, node: &NodeStatus, trouble: Option<&Problem>) -> (Style, [String; 6]) {
     let (mark, style) = match (node.phase, trouble) {
+        (_, Some(problem)) if !problem.is_error() => ("!", Style::new().yellow()),
         (NodePhase::Failed, _) | (_, Some(_)) => ("✗", Style::new().red()),
         (NodePhase::Done, None) => ("✓", Style::new().green()),
         (NodePhase::Draining | NodePhase::Maintenance, None) => ("▸", Style::new()),

@@ -19,7 +19,15 @@ pub fn of_plan(plan: &DrainPlan, now: Timestamp) -> Vec<Problem> {
             "the controller has not processed the last change of the spec yet",
         ));
     }
-    all.extend(exclusion(plan, now).filter(|_| status.finished_at.is_none()));
+    if let Some(mut exclusion) = exclusion(plan, now).filter(|_| status.finished_at.is_none()) {
+        // It says why no window is open.
+        for closed in
+            all.extract_if(.., |it| it.has(NodeReason::AwaitingWindow) && it.severity == exclusion.severity)
+        {
+            exclusion.message.remedies.extend(closed.message.remedies);
+        }
+        all.push(exclusion);
+    }
     all.sort_by_key(|problem| problem.severity);
     all
 }

@@ -4,7 +4,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::ResourceExt as _;
 use serde::Serialize;
 
-use crate::api::{DrainPlan, PlanPhase, WaitingFor};
+use crate::api::{Columns, DrainPlan, PlanPhase, WaitingFor};
 
 /// The main fields of a plan. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]
@@ -18,6 +18,9 @@ pub struct PlanSummary {
     pub expected_end: Option<Time>,
     pub waiting_for: Option<WaitingFor>,
     pub created_at: Option<Time>,
+    /// What a table shows in place of the phase and of the reason of the wait.
+    #[serde(skip)]
+    pub columns: Columns,
 }
 
 impl PlanSummary {
@@ -32,6 +35,7 @@ impl PlanSummary {
             expected_end: status.expected_end,
             waiting_for: status.waiting_for,
             created_at: plan.creation_timestamp(),
+            columns: status.columns.unwrap_or_default(),
         }
     }
 }

@@ -58,6 +58,7 @@ pub async fn follow(
     plans: Api<DrainPlan>,
     first: &DrainPlan,
     problem: Option<Message>,
+    zone: Option<jiff::tz::TimeZone>,
 ) -> anyhow::Result<Outcome> {
     let name = first.name_any();
     let client = plans.clone().into_client();
@@ -66,7 +67,7 @@ pub async fn follow(
     let screen = Screen::open(global.output);
     let mut shown = Shown {
         global,
-        layout: Layout::new(global).on_one_screen(),
+        layout: Layout { zone, ..Layout::new(global).on_one_screen() },
         screen,
         plan: None,
         no_controller: problem,

@@ -69,8 +69,8 @@ pub async fn send(
 ) -> anyhow::Result<Outcome> {
     let name = plan.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default();
     let spec = serde_json::from_value::<DrainPlan>(plan.clone())?.spec;
-    for (_, warning) in warnings_of_spec(&spec, spec.nodes.names.len()) {
-        warn(&warning);
+    for warning in warnings_of_spec(&spec, spec.nodes.names.len()) {
+        warn(&warning.message.whole());
     }
     if let Some(live) = live.filter(|_| dry_run != DryRun::Client) {
         post(live, plan, dry_run, exists).await?;

@@ -19,6 +19,8 @@ pub struct Layout {
     pub is_ascii: bool,
     pub has_colour: bool,
     pub now: Timestamp,
+    /// The time zone for a plan without one.
+    pub zone: Option<jiff::tz::TimeZone>,
 }
 
 impl Layout {
@@ -37,6 +39,7 @@ impl Layout {
             is_ascii: locale.is_some_and(|locale| !locale.to_ascii_lowercase().contains("utf")),
             has_colour: false,
             now: Timestamp::now(),
+            zone: None,
         }
     }
 

@@ -139,6 +139,10 @@ pub fn confirm(question: &str) -> anyhow::Result<bool> {
         std::io::stdin().is_terminal(),
         "the standard input is not a terminal, so nobody can be asked: add --yes to make these changes"
     );
+    // What was typed before the question is no answer to it.
+    #[cfg(unix)]
+    rustix::termios::tcflush(std::io::stdin(), rustix::termios::QueueSelector::IFlush)
+        .context("cannot discard what was typed before the question")?;
     write!(std::io::stderr(), "{} [y/N] ", visible_line(question))?;
     let mut answer = String::new();
     std::io::stdin().read_line(&mut answer).context("cannot read the answer")?;

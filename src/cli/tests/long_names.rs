@@ -151,7 +151,9 @@ fn explains_one_pod_in_25_lines_of_120_columns() {
         for pod in pods {
             let of = report(&cluster, std::slice::from_ref(&pod));
             let text = explain_table::text(&of, true, 120);
-            let lines: Vec<usize> = text.lines().map(UnicodeWidthStr::width).collect();
+            // A command stays in one line, so that it can be copied.
+            let width = |line: &str| if line.starts_with("  → kubectl ") { 0 } else { line.width() };
+            let lines: Vec<usize> = text.lines().map(width).collect();
             longest = longest.max(lines.len());
             widest = widest.max(lines.iter().copied().max().unwrap_or(0));
             assert!(

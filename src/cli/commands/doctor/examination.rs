@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::bail;
 use jiff::Timestamp;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::Api;
@@ -12,10 +13,12 @@ use super::pre_stop::Unpaused;
 use super::present_blockers::Present;
 use super::repairs::{self, Diagnosis};
 use super::report::DoctorReport;
+use crate::api::shell_word;
+use crate::api::words::list;
 use crate::cli::args::{Global, Scope};
 use crate::cli::read::live::Live;
 use crate::cli::read::request_errors;
-use crate::cluster::Cluster;
+use crate::cluster::{BudgetKey, Cluster};
 use crate::controller::transport::connection::url_path::segment;
 
 /// The budgets at one instant, and their problems that block drains.
@@ -25,20 +28,36 @@ pub struct Examination {
 }
 
 impl Examination {
-    /// Reads the budgets, and finds their problems.
-    pub async fn of(live: &Live, scope: &Scope, cluster: &Cluster) -> anyhow::Result<Self> {
-        let budgets = read_budgets(live, scope).await?;
+    /// Reads the budgets, or only those with these names, and finds their problems.
+    pub async fn of(live: &Live, scope: &Scope, names: &[String], cluster: &Cluster) -> anyhow::Result<Self> {
+        let mut budgets = read_budgets(live, scope).await?;
+        if !names.is_empty() {
+            let named: Vec<BudgetKey> =
+                names.iter().map(|name| find(&budgets, name)).collect::<Result<_, _>>()?;
+            budgets.retain(|key, _| named.contains(key));
+        }
         let diagnoses = repairs::diagnose(cluster, &budgets, Timestamp::now());
         Ok(Self { budgets, diagnoses })
     }
 
     /// Returns the report about the examined cluster.
-    pub fn report(&self, global: &Global, cluster: &Cluster, remarks: Vec<Unpaused>) -> DoctorReport {
+    pub fn report(
+        &self,
+        global: &Global,
+        names: &[String],
+        cluster: &Cluster,
+        remarks: Vec<Unpaused>,
+    ) -> DoctorReport {
         let known = self.budgets.keys().filter_map(|key| cluster.budget(key));
         let present = Present::of(cluster, known, &self.diagnoses, Timestamp::now());
         let mut report = DoctorReport::default();
         report.cluster_flags = global.connection.cluster_flags();
+        let namespace = global.namespace.iter().flat_map(|namespace| ["-n", namespace]);
+        for word in namespace.chain(names.iter().map(String::as_str)) {
+            report.selection.extend([" ", &shell_word(word)]);
+        }
         report.budgets = self.budgets.len();
+        report.is_by_name = !names.is_empty();
         report.add(&self.diagnoses, present, remarks, &BTreeMap::new());
         report
     }
@@ -52,6 +71,21 @@ impl Examination {
         self.diagnoses
             .iter()
             .any(|found| found.budget == wanted.budget && found.problem.finding == wanted.problem.finding)
+    }
+}
+
+/// Returns the budget that `NAME` or `NAMESPACE/NAME` means.
+fn find(budgets: &Budgets, name: &str) -> anyhow::Result<BudgetKey> {
+    let whole = |key: &BudgetKey| format!("{}/{}", key.namespace, key.name);
+    let found: Vec<&BudgetKey> =
+        budgets.keys().filter(|key| *key.name == *name || whole(key) == name).collect();
+    match found.as_slice() {
+        [only] => Ok((*only).clone()),
+        [] => bail!("there is no PDB {name}; kubectl get pdb -A lists them"),
+        _ => {
+            let names: Vec<String> = found.into_iter().map(whole).collect();
+            bail!("several PDBs have the name {name}: write one of {}", list(&names))
+        }
     }
 }
 

@@ -45,8 +45,9 @@ async fn examine_and_fix(global: &Global, arguments: &Doctor, live: &Live) -> an
         Some(namespace) => Scope::One(namespace.clone()),
         None => Scope::All,
     };
+    let names = &arguments.names;
     let cluster = live.read(&scope).await?;
-    let before = Examination::of(live, &scope, &cluster).await?;
+    let before = Examination::of(live, &scope, names, &cluster).await?;
     if let Scope::One(namespace) = &scope
         && before.budgets.is_empty()
     {
@@ -56,7 +57,7 @@ async fn examine_and_fix(global: &Global, arguments: &Doctor, live: &Live) -> an
 
     let fix = Fix::of(&before);
     if !arguments.fix || fix.is_empty() {
-        return before.report(global, &cluster, remarks).outcome(global.output, arguments.strict);
+        return before.report(global, names, &cluster, remarks).outcome(global.output, arguments.strict);
     }
     // The cluster is read again below, and two copies of a large one need much memory.
     drop(cluster);
@@ -68,9 +69,9 @@ async fn examine_and_fix(global: &Global, arguments: &Doctor, live: &Live) -> an
     fix.apply(global, live).await?;
 
     let cluster = await_status::read_cluster(live, &scope, &fix).await?;
-    let after = Examination::of(live, &scope, &cluster).await?;
+    let after = Examination::of(live, &scope, names, &cluster).await?;
     let fixed = before.fixed_in(&after);
-    after.report(global, &cluster, remarks).with_fixed(&fixed).outcome(global.output, arguments.strict)
+    after.report(global, names, &cluster, remarks).with_fixed(&fixed).outcome(global.output, arguments.strict)
 }
 
 /// Fails for a mistyped namespace, which has no budgets and would therefore look healthy.

@@ -305,6 +305,7 @@ fn blocks(budget: &Pdb, finding: Finding, why: &str, correction: Correction<'_>)
         is_correctable: patch.is_some(),
         patch,
         notes: Vec::new(),
+        frees_only_pod: false,
     })
 }
 

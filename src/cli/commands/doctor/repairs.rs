@@ -24,6 +24,8 @@ const GENERATED_LABELS: [&str; 4] = [
     "apps.kubernetes.io/pod-index",
 ];
 
+const NOT_CREATED_AGAIN: &str = "nothing creates its pods again when they are evicted: run them by a Deployment or another controller first";
+
 /// A problem that blocks drains.
 pub struct Diagnosis {
     pub budget: BudgetKey,
@@ -32,8 +34,18 @@ pub struct Diagnosis {
     pub patch: Option<Value>,
     /// Whether the problem is gone once all patches are applied. The patch of another budget may be enough.
     pub is_correctable: bool,
-    /// What to know before the budget is changed.
+    /// What to know before the budget is changed, and the remedy of the problem does not say.
     pub notes: Vec<String>,
+    /// Whether the patch lets the only pod of the budget go.
+    pub frees_only_pod: bool,
+}
+
+impl Diagnosis {
+    /// Returns what to know about the patch, for a reader who does not see the remedy.
+    pub fn notes_of_patch(&self) -> Vec<String> {
+        let only_pod = "its only pod is down while it is replaced: run two replicas to avoid that";
+        self.frees_only_pod.then(|| only_pod.to_owned()).into_iter().chain(self.notes.clone()).collect()
+    }
 }
 
 /// Returns the problems that block drains, the worst first. `raw` has the budgets as the API server or a file has them.
@@ -61,44 +73,29 @@ pub fn diagnose(cluster: &Cluster, raw: &BTreeMap<BudgetKey, Value>, now: Timest
         let is_correctable = patient.problems(&budget).iter().all(|left| left.finding != problem.finding);
         let patch = patch(&budget).filter(|_| is_correctable);
         // One budget may have several problems, and has one patch.
-        let notes = match &patch {
-            Some(patch) if with_notes.insert(budget.clone()) => {
-                let is_left_over = patch.pointer("/spec/selector").is_some() && !patient.has_pods(&budget);
-                notes(cluster, &budget, is_left_over, raw.get(&budget))
+        let (mut notes, mut frees_only_pod) = (Vec::new(), false);
+        if let Some(patch) = patch.as_ref().filter(|_| with_notes.insert(budget.clone())) {
+            let pods = running_pods(cluster, &budget);
+            if patch.pointer("/spec/selector").is_some() && !patient.has_pods(&budget) {
+                notes.push("it then selects no pod: you can also delete it".to_owned());
+            } else if pods.iter().any(|pod| pod.owner.is_none()) {
+                notes.push(NOT_CREATED_AGAIN.to_owned());
+            } else {
+                frees_only_pod = pods.len() == 1;
             }
-            _ => Vec::new(),
-        };
-        Diagnosis { budget, problem, patch, is_correctable, notes }
+            if let Some(manager) = raw.get(&budget).and_then(manager) {
+                notes.push(format!("{manager} manages it: make the same change there, or it is taken back"));
+            }
+        }
+        Diagnosis { budget, problem, patch, is_correctable, notes, frees_only_pod }
     };
     found.sort_by(|(a, of_a), (b, of_b)| (of_a.finding, a).cmp(&(of_b.finding, b)));
     found.into_iter().map(diagnosis).collect()
 }
 
-/// Returns what to know before a budget is changed. A left-over budget then selects no pod.
-fn notes(cluster: &Cluster, key: &BudgetKey, is_left_over: bool, raw: Option<&Value>) -> Vec<String> {
-    let effect = if is_left_over {
-        Some("it then selects no pod: you can also delete it")
-    } else {
-        effect(cluster, key)
-    };
-    let manager = raw.and_then(manager);
-    let manager = manager
-        .map(|manager| format!("{manager} manages it: make the same change there, or it is taken back"));
-    effect.map(str::to_owned).into_iter().chain(manager).collect()
-}
-
-/// Returns what a drain does to the service once the budget lets its pods go.
-fn effect(cluster: &Cluster, key: &BudgetKey) -> Option<&'static str> {
-    let pods: Vec<_> =
-        budget::selected(cluster, cluster.budget(key)?).filter(|pod| !pod.finished()).collect();
-    if pods.iter().any(|pod| pod.owner.is_none()) {
-        Some(
-            "nothing creates its pods again when they are evicted: run them by a Deployment or another controller first",
-        )
-    } else {
-        (pods.len() == 1)
-            .then_some("its only pod is down while it is replaced: run two replicas to avoid that")
-    }
+fn running_pods<'c>(cluster: &'c Cluster, key: &BudgetKey) -> Vec<&'c Arc<Pod>> {
+    let selected = cluster.budget(key).into_iter().flat_map(|pdb| budget::selected(cluster, pdb));
+    selected.filter(|pod| !pod.finished()).collect()
 }
 
 /// Returns the tool that wrote a budget, and would write it again.

@@ -57,6 +57,12 @@ pub struct DoctorReport {
     /// The flags that select the cluster, for commands to copy.
     #[serde(skip)]
     pub cluster_flags: String,
+    /// The arguments that select the budgets.
+    #[serde(skip)]
+    pub selection: String,
+    /// Whether the command line names the PDBs.
+    #[serde(skip)]
+    pub is_by_name: bool,
 }
 
 #[derive(Debug, Serialize)]
@@ -74,6 +80,8 @@ struct Found {
     file: Option<String>,
     #[serde(skip)]
     remedy: String,
+    #[serde(skip)]
+    notes_of_remedy: Vec<String>,
     /// Whether the patches of all budgets together correct this problem.
     #[serde(skip)]
     is_correctable: bool,
@@ -88,7 +96,8 @@ impl Found {
             message: of.problem.message.clone(),
             patch: of.patch.clone(),
             fixed: false,
-            notes: of.notes.clone(),
+            notes: of.notes_of_patch(),
+            notes_of_remedy: of.notes.clone(),
             remedy: of.problem.remedy.clone(),
             // Nobody can patch a manifest.
             is_correctable: of.is_correctable && file.is_none(),
@@ -112,9 +121,9 @@ impl DoctorReport {
     ) {
         let file = |key: &BudgetKey| files.get(key).map(|file| (*file).to_owned());
         // Environments may share a budget.
-        let known: BTreeSet<_> = self.findings.iter().map(|of| (of.budget(), &of.message)).collect();
+        let known: BTreeSet<_> = self.findings.iter().map(|of| (of.budget(), of.finding)).collect();
         let found = found.iter().map(|of| Found::new(of, file(&of.budget)));
-        let new: Vec<Found> = found.filter(|of| !known.contains(&(of.budget(), &of.message))).collect();
+        let new: Vec<Found> = found.filter(|of| !known.contains(&(of.budget(), of.finding))).collect();
         self.findings.extend(new);
         let with_file = |of: Statement| {
             let key = BudgetKey { namespace: of.namespace.as_str().into(), name: of.name.as_str().into() };
@@ -187,7 +196,7 @@ impl DoctorReport {
                 }
                 None => table.remedy(&found.remedy),
             }
-            for note in &found.notes {
+            for note in if found.is_correctable { &found.notes } else { &found.notes_of_remedy } {
                 table.sentence(&format!("Note: {note}."));
             }
         }
@@ -214,7 +223,7 @@ impl DoctorReport {
             self.other_waits.iter().map(|(reason, pods)| format!("{pods} {reason}")).collect();
         let others = (!reasons.is_empty()).then(|| {
             let reasons = reasons.join(", ");
-            format!("Some pods wait for other things than PDBs: {reasons}. This command names them:")
+            format!("Some pods wait for other things than PDBs: {reasons}. This command names those that no plan lets go:")
         });
         let passes =
             !self.has_findings() && self.blocked_now.is_empty() && self.budgets > self.not_checked.len();
@@ -250,13 +259,17 @@ impl DoctorReport {
                 Some("no PDB was checked".to_owned())
             }
             (0, 0) => Some("no PDB was found".to_owned()),
+            (0, _) if self.is_by_name => Some("no PDB that you have named blocks a drain".to_owned()),
             (0, checked) => Some(format!("{} checked, and none blocks a drain", count(checked, "PDB"))),
         };
         let sources: Vec<&str> = self.unchecked_sources.iter().map(String::as_str).collect();
         let parts = [
             result,
             (fixable > 0).then(|| {
-                format!("`kubectl drainplan doctor --fix{}` corrects {fixable} of them", self.cluster_flags)
+                format!(
+                    "`kubectl drainplan doctor --fix{}{}` corrects {fixable} of them",
+                    self.selection, self.cluster_flags
+                )
             }),
             (unchecked > 0).then(|| format!("{} not checked", count(unchecked, "PDB"))),
             (self.unreadable > 0)
@@ -322,6 +335,6 @@ pub fn difference(key: &BudgetKey, patch: &Value, budget: Option<&Value>, found:
             }
         }
     }
-    lines.extend(found.iter().flat_map(|of| &of.notes).map(|note| format!("  ! {note}")));
+    lines.extend(found.iter().flat_map(|of| of.notes_of_patch()).map(|note| format!("  ! {note}")));
     lines.iter().map(|line| visible_line(line).into_owned() + "\n").collect()
 }

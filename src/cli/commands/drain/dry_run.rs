@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use crate::api::{DrainPlanSpec, Outlook, PodPolicy, Problem, Wording};
-use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
+use crate::cli::args::{Format, Global};
 use crate::cli::read::live::Live;
 use crate::cli::show::explain_report::ExplainReport;
-use crate::cli::show::explain_table;
 use crate::cli::show::problems::Pen;
+use crate::cli::show::{explain_causes, explain_table};
 use crate::cli::steps::try_evictions;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
@@ -49,7 +49,7 @@ pub async fn run(
     report.flags = layout.flags.clone();
     report.problems =
         impact_as_problems(cluster, spec, nodes.iter().map(String::as_str), &Settings::default(), layout.now);
-    report.impact = report.problems.iter().map(Problem::to_warning).collect();
+    report.impact = Problem::to_impact(&report.problems);
     let without_room = drains_without_room(cluster, spec, &Settings::default(), layout.now);
     report.problems.splice(..0, without_room.iter().cloned());
     let exit = if report.is_blocked() || !without_room.is_empty() || !is_complete {
@@ -73,8 +73,14 @@ pub async fn run(
                 text.extend(["node/", node, " drained ", note, "\n"]);
             }
         }
-        text += &Pen { layout, wording: Wording::new(None, layout.now) }.with_all_objects(&report.problems);
-        text + "\n" + &explain_table::text(&report, false, table::width())
+        let names = cluster.nodes().map(|node| &*node.name);
+        let pen = &Pen { layout, wording: Wording::new(None, layout.now).with_nodes(names) };
+        let pods = if global.output == Format::Wide {
+            explain_table::text(&report, false, table::width())
+        } else {
+            explain_causes::text(&report, pen)
+        };
+        text + &pen.with_all_objects(&report.problems) + "\n" + &pods
     })
 }
 

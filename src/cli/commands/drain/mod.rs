@@ -23,8 +23,8 @@ use crate::api::{DrainPlanSpec, DrainPlanStatus, IntOrPercent, names};
 use crate::cli::args::drain::{Drain, DryRun};
 use crate::cli::args::timeout::Timeout;
 use crate::cli::args::{Format, Global};
-use crate::cli::read::controller_lease;
 use crate::cli::read::live::{Live, USER_AGENT};
+use crate::cli::read::{controller_lease, node_names};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Outcome, say, warn};
 use crate::cli::terminal::screen::{Screen, Spinner};
@@ -206,15 +206,22 @@ async fn select(live: &Live, arguments: &Drain) -> anyhow::Result<Vec<String>> {
     }
     let mut nodes: Vec<String> = Vec::new();
     for name in &arguments.nodes {
-        let problem = || format!("cannot read node {name}");
-        let found =
-            api.get_metadata_opt(&segment(name).with_context(problem)?).await.with_context(problem)?;
-        ensure!(found.is_some(), "there is no node {name}; kubectl get nodes lists the nodes");
-        if !nodes.contains(name) {
-            nodes.push(name.clone());
+        let mut name = name.clone();
+        if !exists(&api, &name).await? {
+            let whole = node_names::complete(live, std::slice::from_ref(&name)).await?.concat();
+            ensure!(whole != name, "there is no node {name}; kubectl get nodes lists the nodes");
+            name = whole;
+        }
+        if !nodes.contains(&name) {
+            nodes.push(name);
         }
     }
     Ok(nodes)
+}
+
+async fn exists(api: &Api<Node>, name: &str) -> anyhow::Result<bool> {
+    let problem = || format!("cannot read node {name}");
+    Ok(api.get_metadata_opt(&segment(name).with_context(problem)?).await.with_context(problem)?.is_some())
 }
 
 /// Shows what happens until the drain has ended. Fails when an outage of the API server ends it.

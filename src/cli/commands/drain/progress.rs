@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::api::{DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, PodPolicy};
+use crate::api::{DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, PodPolicy, WarningReason};
 use crate::cli::show::frame::Subject;
 use crate::cli::show::problem_lines::Waits;
 use crate::cli::terminal::layout::Layout;
@@ -78,10 +78,13 @@ impl Progress {
             DrainEvent::Gone(pod) => self.leaving.remove(&pod).map(|_| self.gone(&pod)).unwrap_or_default(),
             DrainEvent::Status(status) => {
                 let before = std::mem::replace(&mut self.status, *status);
-                for warning in
-                    self.status.warnings.iter().filter(|warning| !before.warnings.contains(warning))
+                // The losses were named before the drain.
+                let risks =
+                    self.status.run_problems.iter().filter(|it| WarningReason::parse(&it.reason).is_some());
+                for risk in
+                    risks.filter(|it| before.run_problems.iter().all(|old| old.identity() != it.identity()))
                 {
-                    warn(&warning.message);
+                    warn(&self.layout.line(&risk.message));
                 }
                 self.nodes(&before) + &self.waits(now)
             }

@@ -45,12 +45,20 @@ struct Changes {
 
 pub async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::Result<Outcome> {
     let now = Timestamp::now();
-    let subject = Subject::of(global, arguments)?;
+    let mut subject = Subject::of(global, arguments)?;
     let source = Source::open(global).await?;
     let changes = read_changes(global, &source, &arguments.with)?;
     validate(&source, &subject, &changes).await?;
 
     let (mut cluster, mut plans) = source::for_forecast(&source).await?;
+    // The controller would not complete the names in a file.
+    if let Subject::New(plan, _) = &mut subject
+        && arguments.file.is_none()
+    {
+        for name in &mut plan.spec.nodes.names {
+            *name = source::whole_name(&cluster, name)?.to_owned();
+        }
+    }
     let plan = subject.add_to(&mut plans, now)?;
     for Changes { file, objects } in &changes {
         lay_file_over(&mut cluster, file, objects)?;

@@ -5,17 +5,21 @@ mod preview;
 
 use anyhow::{Context as _, bail, ensure};
 use jiff::Timestamp;
+use jiff::tz::TimeZone;
+use k8s_openapi::api::authentication::v1::SelfSubjectReview;
+use kube::api::PostParams;
 use kube::{Api, ResourceExt as _};
+use serde_json::json;
 
 use crate::api::words::{count, list};
-use crate::api::{DrainPlan, JobStep};
+use crate::api::{DrainPlan, JobStep, Wording, names};
 use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
 use crate::cli::args::plan_flags::Reboot;
-use crate::cli::read::controller_lease;
 use crate::cli::read::live::Live;
 use crate::cli::read::plans::get_as_written;
 use crate::cli::read::source::{self, Source};
+use crate::cli::read::{controller_lease, node_names};
 use crate::cli::steps::follow;
 use crate::cli::steps::new_plan::{manifest, post};
 use crate::cli::terminal::layout::Layout;
@@ -34,11 +38,14 @@ pub async fn run(global: &Global, arguments: &Reboot) -> anyhow::Result<Outcome>
     let source = Source::open(global).await?;
     let Source::Live(live) = &source else { bail!("reboot needs a cluster: remove --from") };
     say(global.output, &live.context_line());
-    let spec = match &arguments.plan {
+    let mut spec = match &arguments.plan {
         Some(model) => arguments.to_spec_like(get_as_written(live, model).await?.1)?,
         None => arguments.to_spec()?,
     };
-    let manifest = manifest(&name, &spec)?;
+    node_names::complete_in(live, &mut spec).await?;
+    let mut manifest = manifest(&name, &spec)?;
+    let annotations = json!({names::REQUESTED_BY: user_name(live).await, names::REASON: arguments.reason});
+    json_patch::merge(&mut manifest, &json!({"metadata": {"annotations": annotations}}));
     ensure_controller(global, live).await?;
     if arguments.dry_run != DryRun::Client {
         post(live, &manifest, DryRun::Server, EXISTS).await?;
@@ -64,7 +71,14 @@ pub async fn run(global: &Global, arguments: &Reboot) -> anyhow::Result<Outcome>
         return Ok(Outcome::success(String::new()));
     }
     let created = post(live, &manifest, DryRun::None, EXISTS).await?;
-    follow(global, live, &created).await
+    // The view goes on in the time zone of the preview.
+    follow(global, live, &created, Wording::of_plans(question.plans.iter(), now).zone()).await
+}
+
+/// Asks the API server who the user is. Every user may do that.
+async fn user_name(live: &Live) -> Option<String> {
+    let review = Api::all(live.once()).create(&PostParams::default(), &SelfSubjectReview::default()).await;
+    review.ok()?.status?.user_info?.username
 }
 
 async fn ensure_controller(global: &Global, live: &Live) -> anyhow::Result<()> {
@@ -86,7 +100,7 @@ fn ensure_nodes(cluster: &Cluster, plan: &DrainPlan, now: Timestamp, flags: &str
         plan.spec.nodes.names.iter().filter(|name| cluster.node(name).is_none()).collect();
     ensure!(
         missing.is_empty(),
-        "there is no node {}; kubectl get nodes{flags} lists their whole names",
+        "there is no node {}; kubectl get nodes{flags} lists the nodes",
         list(&missing)
     );
     let mut selected: Vec<_> = cluster.nodes().filter(|node| selects(&plan.spec.nodes, node)).collect();
@@ -104,13 +118,13 @@ fn ensure_nodes(cluster: &Cluster, plan: &DrainPlan, now: Timestamp, flags: &str
 }
 
 /// Shows the plan until it has ended, or until Ctrl-C.
-async fn follow(global: &Global, live: &Live, plan: &DrainPlan) -> anyhow::Result<Outcome> {
+async fn follow(global: &Global, live: &Live, plan: &DrainPlan, zone: TimeZone) -> anyhow::Result<Outcome> {
     let name = plan.name_any();
     say(global.output, &format!("Plan {name} is created. Ctrl-C ends only this view.\n"));
     tokio::select! {
         biased;
         signal = tokio::signal::ctrl_c() => signal.context("cannot listen for signals")?,
-        outcome = Box::pin(follow::follow(global, Api::all(live.once()), plan, None)) => return outcome,
+        outcome = Box::pin(follow::follow(global, Api::all(live.once()), plan, None, Some(zone))) => return outcome,
     }
     let flags = global.connection.cluster_flags();
     let text = format!(

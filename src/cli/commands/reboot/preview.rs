@@ -172,26 +172,30 @@ impl<'a> Preview<'a> {
         sentences
     }
 
-    /// Names the plans for the same nodes that may not work now.
-    fn other_plans(&self) -> Vec<Problem> {
+    /// Returns the other plans for the same nodes.
+    fn others(&self) -> impl Iterator<Item = &DrainPlan> {
         self.question
             .plans
             .iter()
             .filter(|other| other.name_any() != self.question.plan && !other.has_ended())
             .filter(|other| self.nodes.iter().any(|node| selects(&other.spec.nodes, node)))
-            .filter_map(|other| other_plans::warning(other, &self.plan.spec, self.question.now))
-            .collect()
+    }
+
+    /// Names those that may not work now.
+    fn other_plans(&self) -> Vec<Problem> {
+        self.others().filter_map(|it| other_plans::warning(it, &self.plan.spec, self.question.now)).collect()
     }
 
     /// Returns the warnings of the plan that have no sentence of their own here.
     fn warnings(&self) -> Vec<Problem> {
         use WarningReason::{ConcurrencyLimited, CordonedByOther, WasKeptCordoned, WasLeftCordoned};
         let all = self.forecast.iter().flat_map(|forecast| &forecast.warnings);
-        let new = all.filter(|warning| {
-            !matches!(
-                WarningReason::parse(&warning.reason),
-                Some(ConcurrencyLimited | CordonedByOther | WasKeptCordoned | WasLeftCordoned)
-            )
+        let is_stopped = |plan: &DrainPlan| plan.status.as_ref().is_some_and(|it| !it.stopped_by.is_empty());
+        let names_failure = self.others().any(is_stopped);
+        let new = all.filter(|warning| match WarningReason::parse(&warning.reason) {
+            Some(ConcurrencyLimited | CordonedByOther | WasKeptCordoned | WasLeftCordoned) => false,
+            Some(WarningReason::FailurePassedOver) => !names_failure,
+            _ => true,
         });
         new.map(Problem::from).collect()
     }

@@ -127,6 +127,11 @@ impl Health {
             || self.reboot_problem.as_ref().is_some_and(Problem::is_error)
     }
 
+    /// Whether a plan waits for a window or a signal.
+    pub fn has_waiting_plan(&self) -> bool {
+        self.plans.iter().any(|plan| plan.state == "Scheduled")
+    }
+
     /// Whether the cause of a plan names a node already.
     pub fn is_stopped_by(&self, node: &str) -> bool {
         self.plans.iter().flat_map(|plan| &plan.stopped_by).any(|name| name == node)

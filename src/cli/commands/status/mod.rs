@@ -32,7 +32,7 @@ async fn of_plan(global: &Global, name: &str, arguments: &Status) -> anyhow::Res
         warn(&Layout::new(global).line(&why));
     }
     if arguments.watch {
-        follow(global, Api::all(live.once()), &plan, problem).await
+        follow(global, Api::all(live.once()), &plan, problem, None).await
     } else {
         let layout = if arguments.all { Layout::new(global) } else { Layout::new(global).on_one_screen() };
         plan_status::format(global, &plan, problem.as_ref(), &layout, Some(&live.target().describe()))

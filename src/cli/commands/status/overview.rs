@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::health::Health;
 use crate::api::words::{count, list, plural};
-use crate::api::{Command, DrainPlan, Outlook, PlanPhase, Remedy, shell_word};
+use crate::api::{Command, DrainPlan, Outlook, PlanPhase, Remedy, Wording, shell_word};
 use crate::cli::args::{Global, Scope};
 use crate::cli::read::request_errors;
 use crate::cli::read::source::{DUMP, Source};
@@ -203,7 +203,12 @@ impl DrainsReport {
             && !self.health.needs_attention()
         {
             let nothing = "No drain is in progress: no plan is running, and no node has a cordon or another sign of a drain.";
-            parts.push(paragraph(nothing, width) + &to_doctor(layout));
+            parts.push(if self.health.has_waiting_plan() {
+                // Its rehearsal has looked at the PDBs.
+                "No drain is in progress.\n".to_owned()
+            } else {
+                paragraph(nothing, width) + &to_doctor(layout)
+            });
         }
         parts.join("\n")
     }
@@ -274,10 +279,12 @@ impl DrainsReport {
                 pod.namespace,
                 pod.name,
                 first.node.name,
-                wait.message.text()
+                Wording::new(None, layout.now).text(&wait.message)
             ));
-            table
-                .step(&remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, None), &layout.flags);
+            table.step(
+                &remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets, None),
+                &layout.flags,
+            );
         }
         if self.stuck.len() > MAX_BLOCKERS {
             table.sentence(&format!("and {} more; -o json lists all pods", self.stuck.len() - MAX_BLOCKERS));

@@ -33,10 +33,10 @@ fn notices_a_lease_that_nobody_renews() {
     };
     let now: Timestamp = "2026-12-05T22:10:00Z".parse().unwrap();
     let old = lease("2026-12-05T22:00:00.000000Z");
-    let problem = why_not_running(std::slice::from_ref(&old), now).unwrap();
+    let problem = why_not_running(std::slice::from_ref(&old), now).unwrap().to_string();
     assert!(
         problem.contains("drainplan-system/drainplan-controller was last renewed at 2026-12-05T22:00:00Z")
     );
     assert_eq!(why_not_running(&[old, lease("2026-12-05T22:09:30.000000Z")], now), None);
-    assert!(why_not_running(&[], now).unwrap().contains("there is no Lease"));
+    assert!(why_not_running(&[], now).unwrap().to_string().contains("there is no Lease"));
 }

@@ -3,9 +3,8 @@
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::words::span;
-use crate::api::{DrainPlan, DrainPlanStatus, LongestWait, NodeStatus};
-use crate::cli::show::node_rows;
-use crate::cli::show::problems::{Pen, text_of};
+use crate::api::{DrainPlanStatus, LongestWait, NodeStatus};
+use crate::cli::show::problems::Pen;
 use crate::cli::terminal::table::Table;
 
 fn between(from: Option<&Time>, to: Option<&Time>) -> String {
@@ -64,17 +63,4 @@ pub(super) fn runs(pen: &Pen<'_>, status: &DrainPlanStatus) -> String {
         ]);
     }
     if runs.is_empty() { String::new() } else { format!("History: the last runs.\n{}", table.render()) }
-}
-
-/// Shows the nodes of a repeating plan's last run.
-pub(super) fn last_run(pen: &Pen<'_>, plan: &DrainPlan, status: &DrainPlanStatus) -> String {
-    let rows = node_rows::table(
-        pen,
-        Some(&plan.spec),
-        status,
-        pen.layout.height.map_or(usize::MAX, |height| height / 2),
-    );
-    let last = status.ended_run().filter(|_| !rows.is_empty());
-    last.map(|last| format!("History: the nodes of run {}.\n{}", last.run, text_of(&rows)))
-        .unwrap_or_default()
 }

@@ -7,9 +7,11 @@ use kube::ResourceExt as _;
 use serde::Serialize;
 
 use super::frame::Subject;
+use super::headline;
+use super::impact::is_impact;
 use super::plan_problems::is_blocked;
 use super::problems::text_of;
-use crate::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase};
+use crate::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem};
 use crate::cli::args::Global;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
@@ -45,19 +47,22 @@ pub fn text(plan: &DrainPlan, doubt: Option<&Message>, layout: &Layout) -> Strin
     let mut lines = subject.draw(pen);
     let shows_all = layout.height.is_none();
     let mut parts = Vec::new();
-    // Beside an error, nothing else asks for attention.
-    if shows_all || !is_blocked(plan) {
-        parts.extend([tables::checks(pen, plan, status), tables::jobs(pen, status)]);
-        if shows_all || status.phase != Some(PlanPhase::Running) {
-            parts.extend([
-                tables::needs(pen, status),
-                history::last_run(pen, plan, status),
-                history::runs(pen, status),
-            ]);
-        }
-    }
     if shows_all {
+        let impact: Vec<Problem> = status.problems().iter().filter(|it| is_impact(it)).cloned().collect();
+        parts.extend([pen.all(&impact), tables::checks(pen, plan, status), tables::jobs(pen, status)]);
+        parts.extend([tables::needs(pen, status), history::runs(pen, status)]);
         parts.extend([history::nodes(pen, status), tables::waiting(pen, status)]);
+    } else if status.problems().iter().any(Problem::is_trouble) || is_blocked(plan) {
+        // Beside an error, nothing else asks for attention.
+    } else if status.phase == Some(PlanPhase::Running) {
+        parts.extend([tables::checks(pen, plan, status), tables::jobs(pen, status)]);
+    } else if status.needs.as_ref().is_some_and(|needs| needs.needed == 0)
+        || headline::result(status).is_some()
+    {
+        parts.push(tables::needs(pen, status));
+    } else {
+        parts.extend([tables::checks(pen, plan, status), tables::jobs(pen, status)]);
+        parts.extend([tables::needs(pen, status), history::runs(pen, status)]);
     }
     for part in parts.iter().filter(|part| !part.is_empty()) {
         let part: Vec<String> = std::iter::once("").chain(part.lines()).map(str::to_owned).collect();

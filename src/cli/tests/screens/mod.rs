@@ -10,9 +10,10 @@ use crate::cli::show::plan_problems::is_blocked;
 use crate::cli::show::plan_status;
 use crate::cli::terminal::layout::Layout;
 use crate::simulate::ScenarioStep::{
-    EditPlan, KubeletDies, PutBudget, SetFailing, SetLocked, SetNodePodsBroken, SignAgent,
+    DeletePod, EditPlan, KubeletDies, PodFails, PutBudget, SetFailing, SetLocked, SetNodePodsBroken,
+    SignAgent,
 };
-use crate::simulate::{BudgetSetup, NodeSetup, PlanEdit, WorkloadSetup};
+use crate::simulate::{BudgetSetup, Delay, NodeSetup, OwnerKind, PlanEdit, WorkloadSetup};
 use scene::{OLD, PLAN, Scene, node};
 
 fn once() -> Value {
@@ -62,6 +63,52 @@ fn a_good_night() {
     scene.update().wait(1).plan(&json!({})).wait(1).shows("before_the_window", 0);
     scene.until(9, "AwaitingReboot").shows("last_of_ten_nodes", 0);
     scene.wait(15).shows("morning_after", 0);
+}
+
+#[test]
+fn a_quiet_day_has_its_impact_in_one_line() {
+    let mut scene = Scene::new(3);
+    for name in ["mail", "wiki"] {
+        scene.world.add_workload(WorkloadSetup::deployment("tools", name, 1));
+    }
+    scene.update().wait(1).plan(&json!({})).wait(24 * 60).shows("quiet_day", 0);
+}
+
+#[test]
+fn a_night_says_what_it_has_cost() {
+    let mut scene = Scene::new(2);
+    let mut backup =
+        WorkloadSetup { kind: OwnerKind::Job, ..WorkloadSetup::deployment("backup", "nightly", 1) };
+    backup.template.completes = Delay::millis(3_600_000);
+    scene.world.add_workload(backup);
+    scene.update().wait(1).plan(&json!({})).wait(120).shows("costly_night", 0);
+
+    let has = |scene: &Scene, reason| {
+        scene.stored().status.unwrap().problems().iter().any(|it| it.reason == reason)
+    };
+    assert!(has(&scene, "WorkCutOff") && has(&scene, "ReplicasShareNode"));
+    for number in 0..4 {
+        scene.then(DeletePod("shop/web".into(), number)).wait(1);
+    }
+    assert!(has(&scene, "WorkCutOff") && !has(&scene, "ReplicasShareNode"), "the replicas have spread again");
+}
+
+#[test]
+fn a_crash_is_marked_at_once() {
+    let crash = |node| PodFails("kube-system/cilium".into(), node, std::time::Duration::from_hours(1));
+    let mut scene = Scene::new(3);
+    scene.update().plan(&json!({})).until(1, "Evicting").then(crash(0)).wait_seconds(20);
+    scene.shows("crash_in_service", 0).wait(1).shows("crash_in_service_later", 3);
+
+    let mut scene = Scene::new(3);
+    scene
+        .update()
+        .plan(&json!({}))
+        .until(0, "AwaitingNodePods")
+        .wait_seconds(5)
+        .then(crash(0))
+        .wait_seconds(20);
+    scene.shows("crash_after_reboot", 0);
 }
 
 #[test]

@@ -106,7 +106,11 @@ impl Scene {
     }
 
     pub fn wait(&mut self, minutes: i64) -> &mut Self {
-        let end = self.world.now() + SignedDuration::from_mins(minutes);
+        self.wait_seconds(minutes * 60)
+    }
+
+    pub fn wait_seconds(&mut self, seconds: i64) -> &mut Self {
+        let end = self.world.now() + SignedDuration::from_secs(seconds);
         while self.step(end) {}
         self
     }
@@ -179,10 +183,16 @@ impl Scene {
             is_interrupted: false,
         };
         let mut screens = String::new();
-        for columns in [80, 120] {
+        for columns in [80, 100] {
             let layout = self.layout(columns);
             let text = plan_status::text(plan, None, &layout);
             assert!(layout.rows(&text.lines().map(str::to_owned).collect::<Vec<_>>()) <= 22, "{text}");
+            let is_quiet = plan.status.iter().all(|status| {
+                status.needs.as_ref().is_some_and(|needs| needs.needed == 0)
+                    && status.problems().iter().all(|it| it.foreseen && !it.is_error())
+            });
+            // The line with the context follows.
+            assert!(!is_quiet || text.lines().count() < 10, "{text}");
             let live = text_of(&subject.draw_live(&Layout { is_ascii: true, ..layout.clone() }));
             assert!(live.is_ascii(), "{live}");
             let nodes =

@@ -1,0 +1,48 @@
+//! The impact of a waiting plan is the same on most days, so a status gives it one line.
+
+use kube::ResourceExt as _;
+
+use crate::api::words::count;
+use crate::api::{DrainPlan, ImpactKind, Message, Problem, Remedy};
+use crate::planner::remedies;
+
+/// Whether a problem is a part of the impact.
+pub fn is_impact(problem: &Problem) -> bool {
+    ImpactKind::parse(&problem.reason).is_some()
+}
+
+/// Replaces the impact by its two worst kinds, and the command that shows all of it.
+pub fn in_one_line(plan: &DrainPlan, problems: Vec<Problem>) -> Vec<Problem> {
+    // An earlier controller has not stored the objects.
+    let (impact, mut others): (Vec<_>, Vec<_>) =
+        problems.into_iter().partition(|it| is_impact(it) && !it.objects.is_empty());
+    let Some(worst) = impact.first() else { return others };
+    let kinds: Vec<String> = impact.chunk_by(|a, b| a.reason == b.reason).filter_map(phrase).collect();
+    let text = match kinds.as_slice() {
+        [first, second, _, ..] => format!("a run can {first}, {second}, and more"),
+        _ => format!("a run can {}", kinds.join(" and ")),
+    };
+    let whole = Remedy { text: String::new(), ..remedies::whole_impact(&plan.name_any()) };
+    let is_lasting = worst.has(ImpactKind::CheckMissing) || worst.has(ImpactKind::PodsNotRecreated);
+    let new = if is_lasting { Problem::warning } else { Problem::info };
+    others.push(new(&worst.reason, Message::from(text).with(whole)));
+    others.sort_by_key(|problem| problem.severity);
+    others
+}
+
+/// Says in a few words what the problems of one kind do.
+fn phrase(problems: &[Problem]) -> Option<String> {
+    let is_cut = problems.iter().any(|it| it.objects.len() >= Problem::MAX_OBJECTS);
+    let number: usize = problems.iter().map(|it| it.objects.len()).sum();
+    let some = |noun| if is_cut { format!("{number}+ {noun}s") } else { count(number, noun) };
+    Some(match ImpactKind::parse(&problems.first()?.reason)? {
+        ImpactKind::WorkloadDown => format!("pause {}", some("workload")),
+        ImpactKind::WorkLost => format!("cut off the work of {}", some("workload")),
+        ImpactKind::LoadBalancerTarget => format!("reboot targets of {}", some("load balancer")),
+        ImpactKind::CheckMissing => "go on before replicated data has recovered".to_owned(),
+        ImpactKind::MembersShareNode => format!("evict members of {} together", some("workload")),
+        ImpactKind::NeedsNewNodes => format!("need new nodes for {}", some("workload")),
+        ImpactKind::PodsPreempted => format!("have pods of {} preempted", some("workload")),
+        ImpactKind::PodsNotRecreated => format!("leave {} without some pods", some("StatefulSet")),
+    })
+}
