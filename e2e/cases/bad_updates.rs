@@ -42,6 +42,8 @@ async fn a_rollback_returns_one_node_until_a_person_accepts(env: CaseEnv) -> Res
     plan.times_out_after("maintenance", says(&plan, &["rebooted", &pod])).await?;
     says(&plan, &["ends by itself"]).await?;
     answers(&env, &format!("status {name}"), 3, &["kernel 6.2 (before: 6.1)"]).await?;
+    let row = env.installation.testbed.kubectl(&["get", "drainplan", name, "--no-headers"]).await?;
+    ensure!(row.split_whitespace().nth(1) == Some("Stopped") && row.contains("NodeFailed"), "{row}");
 
     nodes::tells(env.client(), a, json!({"bootID": "third", "kernelVersion": "6.1"})).await?;
     set_crashing(&env, "agent", a, false).await?;
@@ -53,7 +55,7 @@ async fn a_rollback_returns_one_node_until_a_person_accepts(env: CaseEnv) -> Res
     let retry = format!("{name}-run-1-retry");
     PlanRun::watch(env.client(), &retry).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
     env.node_until(a, "it is uncordoned", |node| !cordoned(node)).await?;
-    says(&plan, &["the other nodes may still get the update"]).await?;
+    says(&plan, &["other nodes may still get kernel 6.2"]).await?;
     apply_change(&plan, json!({"timeouts": {"maintenance": "10m"}})).await?;
 
     let accept = format!("resume {name} --accept");

@@ -99,7 +99,7 @@ async fn next_run_waits_for_a_node_that_is_not_back(env: CaseEnv) -> Result<()> 
     boot(&env, a).await?;
     let pod = set_crashing(&env, "agent", a, true).await?;
     plan.times_out_after("maintenance", says(&plan, &[&format!("{pod} is not Ready")])).await?;
-    says(&plan, &["might break the next node", &pod, "The failure ends by itself"]).await?;
+    says(&plan, &["failed its maintenance", &pod, "The failure ends by itself"]).await?;
     let metric = format!("drainplan_node_not_back{{plan=\"{}\"}} 1", plan.name);
     env.installation.controller.says("/metrics", &metric, TIMEOUT).await?;
 
@@ -247,7 +247,7 @@ async fn others_wait_until_the_canary_has_stayed_well(env: CaseEnv) -> Result<()
     let plan = env.plan("plan", maintaining(&all, "Release", &json!({"pace": pace}))).await?;
     env.node_in_maintenance(a).await?;
     env.annotate_node(a, names::RELEASE, Some(&plan.name)).await?;
-    says(&plan, &[&format!("{b} and {c}: waits for the canary"), "it is observed until"]).await?;
+    says(&plan, &["next node: waits for the canary", "it is observed until"]).await?;
     // A crashing pod would have to stay up for ten minutes afterwards.
     let (testbed, taint) = (&env.installation.testbed, "node.cilium.io/agent-not-ready");
     testbed.kubectl(&["taint", "node", a, &format!("{taint}:NoSchedule")]).await?;

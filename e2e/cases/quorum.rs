@@ -61,7 +61,7 @@ async fn upgrade_takes_the_control_plane_first(env: CaseEnv) -> Result<()> {
     }
     let plan =
         env.plan("plan", maintaining(&all, "Upgrade", &json!({"pace": {"maxConcurrentNodes": 2}}))).await?;
-    says(&plan, &[&format!("{a} and {b}: control-plane node {x} is upgraded first")]).await?;
+    says(&plan, &[&format!("node {y}: control-plane node {x} is in progress")]).await?;
     boot(&env, x).await?;
     boot(&env, y).await?;
     env.node_in_maintenance(b).await?;

@@ -153,9 +153,15 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
     warns(&plan, &["NoRebootAgent"]).await?;
     answers(&env, "status", 3, &["6 of 6 nodes have no working reboot agent"]).await?;
     answers(&env, &format!("forecast {}", env.named("weekly")), 3, &["no working reboot agent"]).await?;
-    let told = chat.has(4).await?;
-    let warnings = told.iter().filter(|text| text.contains("about its next run")).count();
-    ensure!(told.len() == 4 && warnings == 3 && told.concat().contains("will have an impact"), "{told:#?}");
+    // What one rehearsal finds is one message, and each finding is told once.
+    let findings =
+        ["would be blocked", "nearest label", "no working reboot agent", "no Ready pod for a while"];
+    let mut told = chat.has(2).await?;
+    while !findings.iter().all(|finding| told.concat().contains(finding)) {
+        told = chat.has(told.len() + 1).await?;
+    }
+    let is_told_once = |finding: &&str| told.iter().filter(|text| text.contains(finding)).count() == 1;
+    ensure!(told.len() < findings.len() && findings.iter().all(is_told_once), "{told:#?}");
 
     for node in &nodes {
         env.annotate_node(node, names::REBOOT_AGENT, Some("")).await?;

@@ -196,11 +196,7 @@ async fn finish_standing(env: &CaseEnv) -> Result<()> {
     env.node_becomes("kept-out", true, &[format!("{}=kept-out", names::KEPT_CORDONED)]).await?;
     let marks = [format!("{}=stalled", names::LEFT_CORDONED), format!("{}=true", names::REBOOT_REQUIRED)];
     env.node_becomes("stalled", true, &marks).await?;
-    says(
-        &PlanRun::watch(env.client(), "stalled").await?,
-        &["the maintenance of node stalled by plan stalled has failed"],
-    )
-    .await
+    says(&PlanRun::watch(env.client(), "stalled").await?, &["stalled failed its maintenance"]).await
 }
 
 /// The Job that runs is followed to its end, and only the one that was still to come is created.

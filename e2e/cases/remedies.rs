@@ -6,7 +6,7 @@ use harness::{CaseEnv, PlanRun, Template, cordoned};
 use serde_json::{Value, json};
 
 use super::case::{Case, alone, shared};
-use super::fleet::{boot, label, maintaining, make_members};
+use super::fleet::{boot, label, maintaining, make_members, reboot, set_crashing, with_agents};
 use super::new_plans::answers;
 use super::paste::{paste, printed, run_confirmed};
 use super::support::{TIMEOUT, blocked_plan, idles, over};
@@ -18,6 +18,8 @@ pub fn cases() -> Vec<Case> {
         shared!(492, a_pasted_retry_starts_one_that_waits),
         shared!(493, pasted_commands_reboot_for_a_cve),
         shared!(494, a_pasted_uncordon_returns_a_node_that_was_kept_out),
+        shared!(498, a_reboot_takes_short_names_and_keeps_its_reason),
+        shared!(499, a_pasted_cordon_keeps_pods_off_a_broken_node),
     ]
 }
 
@@ -36,6 +38,12 @@ async fn pasted_commands_correct_a_first_install(env: CaseEnv) -> Result<()> {
         env.namespace.all_ready(app, pods).await?;
     }
     env.nodes(["b"], 10).await?;
+    // This PDB blocks another node, so the remedy must leave it alone.
+    env.set_cordon(&all[0], true).await?;
+    env.namespace.deployment("other", 1, &Template::new()).await?;
+    env.namespace.budget("other", &["other"], json!({"minAvailable": 1})).await?;
+    env.namespace.all_ready("other", 1).await?;
+    env.set_cordon(&all[0], false).await?;
     make_members(&env, &all, "control-plane").await?;
     let mut spec = over(&all, "5m", "Uncordon");
     spec["preflightOnly"] = json!(true);
@@ -43,6 +51,8 @@ async fn pasted_commands_correct_a_first_install(env: CaseEnv) -> Result<()> {
     for word in ["doctor --fix", "emptyDir", "unmanaged", "allowControlPlaneOutage", "preflightOnly"] {
         paste(&env, &plan, word).await?;
     }
+    answers(&env, "doctor other", 3, &["1 of 1 PDB will block", "doctor --fix other"]).await?;
+    answers(&env, "doctor --fix typo", 1, &["there is no PDB typo"]).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
 }
 
@@ -109,6 +119,9 @@ async fn pasted_commands_reboot_for_a_cve(env: CaseEnv) -> Result<()> {
     let weekly = json!({"repeat": "WhenNeeded", "nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}, "pods": {"emptyDir": "Evict"},
         "windows": closed_window(), "exclusions": [{"start": "2020-01-01", "end": "2059-12-31"}]});
     let plan = env.plan("weekly", maintaining(&[a.clone(), b], "Reboot", &weekly)).await?;
+    plan.shows("the wait for the window", TIMEOUT, |status| status.columns.is_some()).await?;
+    let row = env.installation.testbed.kubectl(&["get", "drainplan", &plan.name, "--no-headers"]).await?;
+    ensure!(row.contains(" Scheduled ") && row.contains(" 2060-02-29T03:00:00Z "), "{row}");
     let (said, ()) = tokio::try_join!(paste(&env, &plan, "reboot --plan"), machine(&a))?;
     ensure!(said.contains("is in an exclusion") && said.contains("1 of 1 node done"), "{said}");
     plan.shows("no need", TIMEOUT, |status| status.needs.as_ref().is_some_and(|needs| needs.needed == 0))
@@ -131,5 +144,43 @@ async fn a_pasted_uncordon_returns_a_node_that_was_kept_out(env: CaseEnv) -> Res
     env.node_until(&a, "it is uncordoned", |node| !cordoned(node)).await?;
     plan.shows("no problem", TIMEOUT, |status| status.run_has_ended() && status.problems().is_empty())
         .await?;
+    plan.delete().await
+}
+
+async fn a_reboot_takes_short_names_and_keeps_its_reason(env: CaseEnv) -> Result<()> {
+    let [a] = env.nodes(["a.example.com"], 10).await?;
+    let short = a.trim_end_matches(".example.com");
+    env.annotate_node(&a, names::REBOOT_AGENT, Some("")).await?;
+    answers(&env, &format!("drain {short} --dry-run"), 0, &[&format!("node/{a} drained")]).await?;
+    answers(&env, &format!("forecast --nodes {short}"), 0, &["will be done"]).await?;
+    let create =
+        format!("create {} --nodes {short} --then Uncordon --dry-run=server -o yaml", env.named("new"));
+    answers(&env, &create, 0, &[&a]).await?;
+
+    let reboot = format!("reboot {short} --reason CVE-2027-1 --yes --name {}", env.named("cve"));
+    tokio::try_join!(answers(&env, &reboot, 0, &["1 of 1 node done"]), boot(&env, &a))?;
+    env.node_until(&a, "it is uncordoned", |node| !cordoned(node)).await?;
+    let kubectl = &env.installation.testbed;
+    kubectl.kubectl(&["delete", "drainplan", &env.named("cve")]).await?;
+    let user = kubectl.kubectl(&["auth", "whoami", "-o", "jsonpath={.status.userInfo.username}"]).await?;
+    answers(&env, &format!("nodes {short} -o wide"), 0, &[&format!("{user}: CVE-2027-1")]).await.map(drop)
+}
+
+async fn a_pasted_cordon_keeps_pods_off_a_broken_node(env: CaseEnv) -> Result<()> {
+    let [a, b] = with_agents(&env, ["a", "b"]).await?;
+    label(&env, &a, names::REBOOT_REQUIRED, Some("true")).await?;
+    let weekly = json!({"repeat": "WhenNeeded", "nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}});
+    let plan = env.plan("weekly", maintaining(&[a.clone(), b], "Reboot", &weekly)).await?;
+    reboot(&env, "agent", &a).await?;
+    label(&env, &a, names::REBOOT_REQUIRED, None).await?;
+    env.node_until(&a, "it is uncordoned", |node| !cordoned(node)).await?;
+    set_crashing(&env, "agent", &a, true).await?;
+    paste(&env, &plan, "kubectl cordon").await?;
+    plan.shows("the problem without that step", TIMEOUT, |status| {
+        let is_since_cordon =
+            status.problems().iter().all(|it| !it.message.whole().contains("kubectl cordon"));
+        is_since_cordon && status.problems().iter().any(|it| it.is_trouble() && it.is_on(&a))
+    })
+    .await?;
     plan.delete().await
 }

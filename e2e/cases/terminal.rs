@@ -115,7 +115,7 @@ async fn drain_has_a_live_view(env: CaseEnv) -> Result<()> {
     terminal.shows(&[small[0], small[1], "kubectl drainplan explain --all"]).await?;
     ensure!(terminal.has_colours, "{}", terminal.rows().join("\n"));
 
-    // The command in the view ends the wait.
+    // The command in the view corrects one PDB.
     let shown = terminal
         .rows()
         .into_iter()
@@ -129,6 +129,11 @@ async fn drain_has_a_live_view(env: CaseEnv) -> Result<()> {
         .current_dir(testbed.dir())
         .output()
         .await?;
+    ensure!(fixed.status.success(), "{}", text(&fixed));
+    terminal.shows(&["1/6 pods"]).await?;
+    let mut fix = tokio::process::Command::new(program("kubectl-drainplan")?);
+    fix.args(["doctor", "--fix", "--yes", "-n", &env.name]);
+    let fixed = fix.env("KUBECONFIG", testbed.kubeconfig()).current_dir(testbed.dir()).output().await?;
     ensure!(fixed.status.success(), "{}", text(&fixed));
     ensure!(terminal.ends().await? == Some(0), "{}", terminal.rows().join("\n"));
     terminal

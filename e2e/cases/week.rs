@@ -109,10 +109,11 @@ async fn all_commands_report_the_same_impact(env: CaseEnv) -> Result<()> {
     let impact = plan.statuses().pop().unwrap_or_default().impact;
     let problems = plan.statuses().pop().unwrap_or_default().problems().to_vec();
     let told: Vec<String> =
-        problems.iter().map(|it| format!("{} {}", it.summary, it.message.text())).collect();
+        problems.iter().map(|it| format!("{} {}", it.summary, it.message.cause(usize::MAX))).collect();
     let lines = [told[0].as_str(), &told[1]];
     let name = env.named("weekly");
-    answers(&env, &format!("status {name}"), 0, &lines).await?;
+    answers(&env, &format!("status {name}"), 0, &["a run can pause 1 workload and"]).await?;
+    answers(&env, &format!("status {name} --all"), 0, &lines).await?;
     answers(&env, &format!("forecast {name}"), 0, &lines).await?;
     answers(&env, &format!("reboot {a} --dry-run"), 0, &lines).await?;
     answers(&env, &format!("drain {a} --dry-run"), 0, &lines[..1]).await?;

@@ -85,6 +85,8 @@ async fn upgrades_both_nodes(cluster: &Cluster) -> Result<()> {
 /// Waits until the plan has returned all nodes, its status exits with 0, and the workload runs.
 async fn ends_well(cluster: &Cluster, plan: &str) -> Result<()> {
     no_node_is_cordoned(cluster).await?;
-    println!("{}", until(cluster, &format!("kubectl drainplan status {plan}"), "has nothing to do").await?);
+    let both =
+        format!("kubectl drainplan status {plan} && kubectl get drainplan {plan} -o jsonpath={{..reason}}");
+    println!("{}", until(cluster, &both, "NothingNeeded").await?);
     cluster.rolled_out("web").await
 }
