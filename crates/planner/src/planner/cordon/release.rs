@@ -55,7 +55,6 @@ fn next_record(
     let lifts_failure = lifted.iter().any(|keeper| matches!(keeper, Keeper::Failure { .. }));
     let has_worked = state.maintenance.ordered.is_some()
         || state.maintenance_failed()
-        || (state.was_done() && state.has_rebooted(node))
         || stored.as_ref().is_some_and(|record| record.is_in_work() && *record.claim == **claim);
     let mut record = if has_worked {
         work::Work { spec, state, claim }.end(ctx, node, stored, ending == Ending::Failed)
