@@ -22,10 +22,12 @@ YAML
     start artifacts "$python" -m http.server --bind 127.0.0.1 --directory "$WORK/artifacts" 8090
     await curl --silent --fail http://127.0.0.1:8090/
     push
+    # shellcheck disable=SC2119 # Flux starts with its defaults.
     start_controller
 }
 
 # start_controller [FLAG…]
+# shellcheck disable=SC2120 # A scene in e2e/neighbours/flux passes a flag.
 start_controller() { start kustomize-controller RUNTIME_NAMESPACE=flux-system kustomize-controller --metrics-addr 127.0.0.1:8091 "$@"; }
 
 push() {
