@@ -53,8 +53,12 @@ fn next_record(
     let claim = node.annotations.get(names::CLAIM)?;
     let stored = ctx.record_of(node).ok()?;
     let lifts_failure = lifted.iter().any(|keeper| matches!(keeper, Keeper::Failure { .. }));
+    // A reboot that the plan has not ordered may belong to the earlier record, whose watch or failure then judges it.
+    let is_settled =
+        stored.as_ref().is_none_or(|record| record.watch().is_none() && record.failure.is_none());
     let has_worked = state.maintenance.ordered.is_some()
         || state.maintenance_failed()
+        || (state.was_done() && state.has_rebooted(node) && is_settled)
         || stored.as_ref().is_some_and(|record| record.is_in_work() && *record.claim == **claim);
     let mut record = if has_worked {
         work::Work { spec, state, claim }.end(ctx, node, stored, ending == Ending::Failed)

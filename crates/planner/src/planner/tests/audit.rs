@@ -1,5 +1,6 @@
 //! Which nodes are patched, and why not the others?
 
+use super::machines::fleet;
 use super::rehearsal::weekly;
 use super::*;
 use crate::planner::{Audit, NodeReport};
@@ -149,4 +150,23 @@ fn a_node_without_a_plan_is_a_warning_and_a_missing_plan_an_error() {
     }
     assert_eq!(unplanned(&world, false), Some((false, "a b".to_owned())));
     assert_eq!(unplanned(&World::new().node("a"), true), None);
+}
+
+#[test]
+fn a_reboot_by_hand_during_the_drain_is_the_last_maintenance() {
+    let mut world = fleet(&["a", "b", "c"], "Reboot", &super::bad_updates::weekly_spec(&json!({}))).service(
+        "db",
+        &["b", "b"],
+        Some(("maxUnavailable", 1)),
+    );
+    world.require_reboot("b");
+    assert!(world.state("b").starts_with("Draining"), "{}", world.state("b"));
+    world.boot("b", "6.2");
+    world.cluster.apply_pod(pod("db-2", "db", Some("c")));
+    world.report_budgets();
+    world.run(Some("c"));
+    world.after(10);
+    world.after(60);
+    assert!(!world.cordoned("b"), "{}", world.state("b"));
+    assert_eq!(report(&world, "b").last_maintenance.unwrap().result, "Succeeded");
 }
