@@ -4,9 +4,7 @@ use jiff::Timestamp;
 use kube::ResourceExt as _;
 
 use crate::api::words::{count, number, plural, span};
-use crate::api::{
-    DrainPlan, DrainPlanStatus, NodePhase, PlanPhase, Problem, StopEnd, WaitFor, Wording, condition,
-};
+use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase, Problem, WaitFor, Wording, condition};
 use crate::planner::Calendar;
 
 /// Says in a few words what a plan does. `worst` is its first trouble.
@@ -67,8 +65,7 @@ fn describe_result(plan: &DrainPlan, status: &DrainPlanStatus, done: i32) -> Str
 }
 
 fn in_trouble(status: &DrainPlanStatus, worst: &Problem) -> &'static str {
-    let mut stops = status.stopped_by.iter();
-    if stops.any(|node| node.ends_by != StopEnd::Recovery.as_str() && node.retried_by.is_none()) {
+    if status.awaits_person() {
         "is waiting for you"
     } else if status.nodes.iter().any(|node| node.phase.is_in_progress() && !worst.is_on(&node.name)) {
         "is running"

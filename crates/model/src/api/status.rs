@@ -11,8 +11,8 @@ use super::predictions::Predictions;
 use super::{
     CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, Message,
     MovedOwner, NeedState, Needs, NodeCounts, NodeNames, NodePhase, NodeReason, NodeUpdate, Outlook,
-    PlanPhase, PlanWarning, Problem, Problems, RemedyKind, ReportedProblem, StoppingNode, WaitingFor,
-    WorseNode, condition, enum_values, lenient, shared,
+    PlanPhase, PlanWarning, Problem, Problems, RemedyKind, ReportedProblem, StopEnd, StoppingNode,
+    WaitingFor, WorseNode, condition, enum_values, lenient, shared,
 };
 
 /// What the controller has done, and what it waits for.
@@ -227,6 +227,14 @@ impl DrainPlanStatus {
     #[must_use]
     pub fn stalled_reason(&self) -> Option<&str> {
         self.condition(condition::STALLED).map(|found| &*found.reason)
+    }
+
+    /// Whether a failed node stops the plan until a person retries or accepts it.
+    #[must_use]
+    pub fn awaits_person(&self) -> bool {
+        self.stopped_by
+            .iter()
+            .any(|node| node.ends_by != StopEnd::Recovery.as_str() && node.retried_by.is_none())
     }
 
     /// Returns the number of the current run.

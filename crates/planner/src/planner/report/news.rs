@@ -313,7 +313,7 @@ fn of_event(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Ve
         }
         (Subject::Plan, reason) if status.stalled_reason() == Some(reason) => Some(Candidate {
             rank: (reason == StallReason::AllBlocked.as_str()).then_some(1),
-            verb: "is stalled",
+            verb: if status.awaits_person() { "is waiting for you" } else { "is stalled" },
             told: errors(status)
                 .chain(with_reason(status, ProblemReason::KeptOut.as_str()))
                 .cloned()
