@@ -167,7 +167,7 @@ pub fn text(
 
 fn rows(pen: &Pen<'_>, nodes: &[NodeReport], is_wide: bool) -> String {
     let now = pen.wording.now;
-    let is_narrow = pen.layout.width < 100 || is_wide;
+    let is_narrow = pen.layout.width < 100 && !is_wide;
     let mut header =
         vec!["NODE", "KERNEL", "NEEDED", "NEXT", if is_narrow { "LAST" } else { "LAST MAINTENANCE" }];
     if is_wide {

@@ -5,8 +5,8 @@ use kube::ResourceExt as _;
 use serde::Serialize;
 
 use crate::api::{
-    DrainPlan, DrainPlanStatus, Message, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, Problem,
-    ProblemReason, Reason, StallReason, WaitFor, WarningReason, compose, condition, names,
+    DrainPlan, DrainPlanStatus, Message, NeedState, NodeNeed, NodePhase, NodeReason, NodeStatus, Outlook,
+    Problem, ProblemReason, Reason, StallReason, WaitFor, WarningReason, compose, condition, names,
 };
 use crate::cluster::{Cluster, Node};
 use crate::planner::cordon::report::CordonedNode;
@@ -415,24 +415,7 @@ impl ComingPlan<'_> {
             && need.state > NeedState::Observed
             && need.state != NeedState::KeptOut
         {
-            let withdrawn =
-                listed.filter(|it| it.reason.as_deref() == Some(NodeReason::MaintenanceNotBegun.as_str()));
-            let was_done = need.state == NeedState::AwaitingRetry
-                && last_result::failed_drain(node, self.name()).is_none();
-            let cause = match withdrawn.and_then(NodeStatus::said) {
-                Some(why) => Some(compose!("; {}", why)),
-                None => was_done
-                    .then(|| compose!(", because a standing plan maintains a node at most once in 24 hours")),
-            };
-            let reason = format!("{:?}", need.state);
-            let mut blocker = Blocker::new(&reason, compose!("{}{}", messages::need_is_held(need), cause));
-            // The nodes of one run share a line.
-            blocker.problem = if was_done && withdrawn.is_none() {
-                Problem::warning(&reason, "a standing plan maintains a node at most once in 24 hours")
-            } else {
-                blocker.problem.on([&node.name])
-            };
-            return Some(blocker);
+            return Some(self.blocker_of_need(need, listed, node));
         }
         if let Some(cordoned) = CordonedNode::of(node).filter(|_| self.plan.spec.repeats()) {
             return Some(Blocker::new(cordoned.reason, cordoned.message));
@@ -449,23 +432,48 @@ impl ComingPlan<'_> {
         {
             return Some(Blocker::new(reason, message));
         }
+        self.blocker_of_turn(status, listed.is_some())
+    }
+
+    /// Says why a standing plan does not take a node that needs it.
+    fn blocker_of_need(&self, need: &NodeNeed, listed: Option<&NodeStatus>, node: &Node) -> Blocker {
+        const ONCE_A_DAY: &str = "a standing plan maintains a node at most once in 24 hours";
+        let reason = format!("{:?}", need.state);
+        let held = messages::need_is_held(need);
+        let withdrawn =
+            listed.filter(|it| it.reason.as_deref() == Some(NodeReason::MaintenanceNotBegun.as_str()));
+        let was_done =
+            need.state == NeedState::AwaitingRetry && last_result::failed_drain(node, self.name()).is_none();
+        if was_done && withdrawn.is_none() {
+            // The problem names no node, so that the nodes of one run share a line.
+            let problem = Problem::warning(&reason, ONCE_A_DAY);
+            return Blocker { reason, message: compose!("{}, because {ONCE_A_DAY}", held).whole(), problem };
+        }
+        let why = withdrawn.and_then(NodeStatus::said).map(|why| compose!("; {}", why));
+        Blocker::of(&reason, Problem::error(&reason, compose!("{}{}", held, why)).on([&node.name]))
+    }
+
+    /// Says what a run waits for before it starts another node.
+    fn blocker_of_turn(&self, status: &DrainPlanStatus, is_listed: bool) -> Option<Blocker> {
+        let slot = NodeReason::AwaitingSlot.as_str();
         let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).count();
-        let Some(next) =
-            status.waiting_for.as_ref().filter(|next| next.reason != NodeReason::Blocked.as_str())
-        else {
-            let reason = NodeReason::AwaitingSlot.as_str();
-            let message = compose!(
-                "plan {} has other nodes in progress, and its run does not have this one",
-                self.name()
-            );
-            return (in_progress > 0 && listed.is_none())
-                .then(|| Blocker::of(reason, Problem::info(reason, message)));
-        };
-        // The wait for a slot that the plan uses itself is no problem, and its finished sentence may have a command.
-        let awaits_slot =
-            next.reason == NodeReason::AwaitingSlot.as_str() && status.problems.is_some() && in_progress > 0;
-        let finished = if awaits_slot { &messages::awaiting_slot(in_progress) } else { &next.message };
-        Some(Blocker::of(&next.reason, Problem::info(&next.reason, said(status, &next.reason, finished))))
+        let (reason, message) =
+            match status.waiting_for.as_ref().filter(|next| next.reason != NodeReason::Blocked.as_str()) {
+                // The wait for a slot that the plan uses itself is no problem, and its finished sentence may have a command.
+                Some(next) if next.reason == slot && status.problems.is_some() && in_progress > 0 => {
+                    (slot, said(status, slot, &messages::awaiting_slot(in_progress)))
+                }
+                Some(next) => (&*next.reason, said(status, &next.reason, &next.message)),
+                None if in_progress > 0 && !is_listed => (
+                    slot,
+                    compose!(
+                        "plan {} has other nodes in progress, and its run does not have this one",
+                        self.name()
+                    ),
+                ),
+                None => return None,
+            };
+        Some(Blocker::of(reason, Problem::info(reason, message)))
     }
 }
 
