@@ -11,7 +11,7 @@ use super::environments::{self, Environment};
 use super::inputs::Inputs;
 use super::manifests::{self, Budgets, WorkloadName};
 use super::present_blockers::{Present, Statement};
-use super::repairs::{self, Diagnosis};
+use super::repairs::{self, Diagnosis, Note};
 use super::report::DoctorReport;
 use super::{operators, pre_stop};
 use crate::api::{Finding, Reason, shell_word};
@@ -111,7 +111,7 @@ fn check(
             }
         }
         for diagnosis in found.iter_mut().filter(|_| !name.is_empty()) {
-            diagnosis.notes.push(format!("found in the environment {name}"));
+            diagnosis.notes.push(Note::InEnvironment(name.clone()));
         }
         let unchecked: BTreeSet<_> =
             present.not_checked.iter().map(|of| (&*of.namespace, &*of.name)).collect();
@@ -305,7 +305,6 @@ fn blocks(budget: &Pdb, finding: Finding, why: &str, correction: Correction<'_>)
         is_correctable: patch.is_some(),
         patch,
         notes: Vec::new(),
-        frees_only_pod: false,
     })
 }
 

@@ -2,9 +2,11 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::{self, Display, Formatter};
 use std::sync::Arc;
 
 use jiff::Timestamp;
+use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 use crate::api::Finding;
@@ -24,8 +26,6 @@ const GENERATED_LABELS: [&str; 4] = [
     "apps.kubernetes.io/pod-index",
 ];
 
-const NOT_CREATED_AGAIN: &str = "nothing creates its pods again when they are evicted: run them by a Deployment or another controller first";
-
 /// A problem that blocks drains.
 pub struct Diagnosis {
     pub budget: BudgetKey,
@@ -34,17 +34,42 @@ pub struct Diagnosis {
     pub patch: Option<Value>,
     /// Whether the problem is gone once all patches are applied. The patch of another budget may be enough.
     pub is_correctable: bool,
-    /// What to know before the budget is changed, and the remedy of the problem does not say.
-    pub notes: Vec<String>,
-    /// Whether the patch lets the only pod of the budget go.
-    pub frees_only_pod: bool,
+    pub notes: Vec<Note>,
 }
 
-impl Diagnosis {
-    /// Returns what to know about the patch, for a reader who does not see the remedy.
-    pub fn notes_of_patch(&self) -> Vec<String> {
-        let only_pod = "its only pod is down while it is replaced: run two replicas to avoid that";
-        self.frees_only_pod.then(|| only_pod.to_owned()).into_iter().chain(self.notes.clone()).collect()
+/// What to know before a budget is changed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Note {
+    /// The patch lets the only pod go. The remedy of the problem says that too.
+    OnlyPod,
+    NoPodSelected,
+    NotCreatedAgain,
+    ManagedBy(String),
+    InEnvironment(String),
+}
+
+impl Display for Note {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::OnlyPod => {
+                write!(f, "its only pod is down while it is replaced: run two replicas to avoid that")
+            }
+            Self::NoPodSelected => write!(f, "it then selects no pod: you can also delete it"),
+            Self::NotCreatedAgain => write!(
+                f,
+                "nothing creates its pods again when they are evicted: run them by a Deployment or another controller first"
+            ),
+            Self::ManagedBy(tool) => {
+                write!(f, "{tool} manages it: make the same change there, or it is taken back")
+            }
+            Self::InEnvironment(name) => write!(f, "found in the environment {name}"),
+        }
+    }
+}
+
+impl Serialize for Note {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
     }
 }
 
@@ -73,21 +98,19 @@ pub fn diagnose(cluster: &Cluster, raw: &BTreeMap<BudgetKey, Value>, now: Timest
         let is_correctable = patient.problems(&budget).iter().all(|left| left.finding != problem.finding);
         let patch = patch(&budget).filter(|_| is_correctable);
         // One budget may have several problems, and has one patch.
-        let (mut notes, mut frees_only_pod) = (Vec::new(), false);
+        let mut notes = Vec::new();
         if let Some(patch) = patch.as_ref().filter(|_| with_notes.insert(budget.clone())) {
             let pods = running_pods(cluster, &budget);
             if patch.pointer("/spec/selector").is_some() && !patient.has_pods(&budget) {
-                notes.push("it then selects no pod: you can also delete it".to_owned());
+                notes.push(Note::NoPodSelected);
             } else if pods.iter().any(|pod| pod.owner.is_none()) {
-                notes.push(NOT_CREATED_AGAIN.to_owned());
-            } else {
-                frees_only_pod = pods.len() == 1;
+                notes.push(Note::NotCreatedAgain);
+            } else if pods.len() == 1 {
+                notes.push(Note::OnlyPod);
             }
-            if let Some(manager) = raw.get(&budget).and_then(manager) {
-                notes.push(format!("{manager} manages it: make the same change there, or it is taken back"));
-            }
+            notes.extend(raw.get(&budget).and_then(manager).map(Note::ManagedBy));
         }
-        Diagnosis { budget, problem, patch, is_correctable, notes, frees_only_pod }
+        Diagnosis { budget, problem, patch, is_correctable, notes }
     };
     found.sort_by(|(a, of_a), (b, of_b)| (of_a.finding, a).cmp(&(of_b.finding, b)));
     found.into_iter().map(diagnosis).collect()

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::pre_stop::Unpaused;
 use super::present_blockers::{Present, Statement};
-use super::repairs::Diagnosis;
+use super::repairs::{Diagnosis, Note};
 pub use crate::api::words::count;
 use crate::api::{ClusterFlags, Remedy, kubectl_object, shell_word, visible_line};
 use crate::cli::args::Format;
@@ -75,13 +75,11 @@ struct Found {
     patch: Option<Value>,
     fixed: bool,
     /// What to know before the budget is changed.
-    notes: Vec<String>,
+    notes: Vec<Note>,
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<String>,
     #[serde(skip)]
     remedy: String,
-    #[serde(skip)]
-    notes_of_remedy: Vec<String>,
     /// Whether the patches of all budgets together correct this problem.
     #[serde(skip)]
     is_correctable: bool,
@@ -96,8 +94,7 @@ impl Found {
             message: of.problem.message.clone(),
             patch: of.patch.clone(),
             fixed: false,
-            notes: of.notes_of_patch(),
-            notes_of_remedy: of.notes.clone(),
+            notes: of.notes.clone(),
             remedy: of.problem.remedy.clone(),
             // Nobody can patch a manifest.
             is_correctable: of.is_correctable && file.is_none(),
@@ -196,7 +193,7 @@ impl DoctorReport {
                 }
                 None => table.remedy(&found.remedy),
             }
-            for note in if found.is_correctable { &found.notes } else { &found.notes_of_remedy } {
+            for note in found.notes.iter().filter(|note| found.is_correctable || **note != Note::OnlyPod) {
                 table.sentence(&format!("Note: {note}."));
             }
         }
@@ -335,6 +332,6 @@ pub fn difference(key: &BudgetKey, patch: &Value, budget: Option<&Value>, found:
             }
         }
     }
-    lines.extend(found.iter().flat_map(|of| of.notes_of_patch()).map(|note| format!("  ! {note}")));
+    lines.extend(found.iter().flat_map(|of| &of.notes).map(|note| format!("  ! {note}")));
     lines.iter().map(|line| visible_line(line).into_owned() + "\n").collect()
 }
