@@ -102,6 +102,20 @@ async fn blocked_node(env: &CaseEnv) -> Result<String> {
 
 const APPS: [&str; 6] = ["auth", "cart", "db", "mail", "queue", "web"];
 
+/// Runs a line of `doctor --fix`. Its backup goes into the directory of the testbed.
+async fn fix(env: &CaseEnv, line: &str) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    let mut command = tokio::process::Command::new(program("kubectl-drainplan")?);
+    command
+        .args(line.split(' '))
+        .arg("--yes")
+        .env("KUBECONFIG", testbed.kubeconfig())
+        .current_dir(testbed.dir());
+    let fixed = command.output().await?;
+    ensure!(fixed.status.success(), "{}", text(&fixed));
+    Ok(())
+}
+
 async fn drain_has_a_live_view(env: CaseEnv) -> Result<()> {
     let node = blocked_node(&env).await?;
     let mut terminal = Terminal::open(&env, (80, 24), &[], &["drain", &node, "--ignore-daemonsets"])?;
@@ -120,21 +134,9 @@ async fn drain_has_a_live_view(env: CaseEnv) -> Result<()> {
         .rows()
         .into_iter()
         .find_map(|row| Some(row.strip_prefix("    kubectl drainplan ")?.to_owned()));
-    let shown = shown.context("no command")? + " --yes";
-    let mut fix = tokio::process::Command::new(program("kubectl-drainplan")?);
-    let testbed = &env.installation.testbed;
-    let fixed = fix
-        .args(shown.split(' '))
-        .env("KUBECONFIG", testbed.kubeconfig())
-        .current_dir(testbed.dir())
-        .output()
-        .await?;
-    ensure!(fixed.status.success(), "{}", text(&fixed));
+    fix(&env, &shown.context("no command")?).await?;
     terminal.shows(&["1/6 pods"]).await?;
-    let mut fix = tokio::process::Command::new(program("kubectl-drainplan")?);
-    fix.args(["doctor", "--fix", "--yes", "-n", &env.name]);
-    let fixed = fix.env("KUBECONFIG", testbed.kubeconfig()).current_dir(testbed.dir()).output().await?;
-    ensure!(fixed.status.success(), "{}", text(&fixed));
+    fix(&env, &format!("doctor --fix -n {}", env.name)).await?;
     ensure!(terminal.ends().await? == Some(0), "{}", terminal.rows().join("\n"));
     terminal
         .shows(&[&format!("node/{node} drained"), "Drained", "1 of 1 node done", "6 pods evicted"])

@@ -1,4 +1,6 @@
-//! What a standing plan costs while no node needs it.
+//! What a standing plan costs while no node needs it, and what its metrics cost while all do.
+
+use std::time::Instant;
 
 use anyhow::Result;
 use drainplan::api::names;
@@ -9,12 +11,14 @@ use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::api::core::v1::Node;
 use kube::api::{Patch, PatchParams};
 use kube::{Api, Client};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::churn;
 use super::process::{self, Usage};
 use super::size::Size;
 use super::times::{MAX_START, UPDATING};
+
+const SCRAPES: usize = 21;
 
 /// Changes nodes without a plan, and then with an idle one over all nodes. Prints what the controller needs for both.
 pub async fn measure(installation: &Installation, client: &Client, size: Size) -> Result<()> {
@@ -46,7 +50,45 @@ pub async fn measure(installation: &Installation, client: &Client, size: Size) -
         "  the same while all nodes are watched: {cpu:.1} % of a core, {writes} writes, {megabytes:.0} MB"
     );
     plan.delete().await?;
-    plan.gone(MAX_START).await
+    plan.gone(MAX_START).await?;
+    scrape(installation, client, size).await
+}
+
+/// Lets all nodes need a reboot, while a plan waits for its window. Prints the size and the time of a scrape.
+async fn scrape(installation: &Installation, client: &Client, size: Size) -> Result<()> {
+    let label = |value: Option<&str>| json!({"metadata": {"labels": {names::REBOOT_REQUIRED: value}}});
+    patch_all_nodes(client, size, label(Some("true"))).await?;
+    let opens = Timestamp::now().checked_add(SignedDuration::from_hours(12))?;
+    let spec = json!({
+        "nodes": {
+            "selector": {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "Exists"}]},
+            "when": [{"label": names::REBOOT_REQUIRED}],
+        },
+        "repeat": "WhenNeeded",
+        "windows": [{"schedule": opens.strftime("0 %-H * * *").to_string(), "duration": "1h", "timeZone": "UTC"}],
+        "afterDrain": {"waitFor": "Reboot"},
+    });
+    let plan = PlanRun::create(installation.client(), "weekly", spec).await?;
+    let has_all =
+        |page: &str| page.lines().filter(|line| line.contains("plan=\"weekly\"")).count() >= size.nodes;
+    installation.controller.answers("/metrics", "a need for each node", MAX_START, has_all).await?;
+    let (mut times, mut bytes) = (Vec::new(), 0);
+    for _ in 0..SCRAPES {
+        let start = Instant::now();
+        bytes = installation.controller.get("/metrics").await?.len();
+        times.push(start.elapsed().as_millis());
+    }
+    times.sort_unstable();
+    let megabytes = Usage::of(installation.controller.process()?)?.megabytes;
+    println!(
+        "  a scrape while all nodes need a reboot: {} kB, {} ms (p50), at most {} ms, {megabytes:.0} MB",
+        bytes / 1000,
+        times[SCRAPES / 2],
+        times[SCRAPES - 1]
+    );
+    plan.delete().await?;
+    plan.gone(MAX_START).await?;
+    patch_all_nodes(client, size, label(None)).await
 }
 
 /// Gives each node the record of a reboot that has just ended.
@@ -56,7 +98,16 @@ async fn watch_all_nodes(client: &Client, size: Size) -> Result<()> {
     let record = json!({"plan": "earlier", "claim": "", "kind": "Reboot", "routine": true, "spec": "", "timeout": "1h",
         "orderedAt": now, "finishedAt": now, "watchedUntil": now + SignedDuration::from_hours(1),
         "before": versions, "after": versions, "baseline": {}, "state": {"Watched": {}}, "result": "Succeeded"});
-    let patch = Patch::Merge(json!({"metadata": {"annotations": {names::MAINTENANCE: record.to_string()}}}));
+    patch_all_nodes(
+        client,
+        size,
+        json!({"metadata": {"annotations": {names::MAINTENANCE: record.to_string()}}}),
+    )
+    .await
+}
+
+async fn patch_all_nodes(client: &Client, size: Size, patch: Value) -> Result<()> {
+    let patch = Patch::Merge(patch);
     let nodes = Api::<Node>::all(client.clone());
     for number in 0..size.nodes {
         nodes.patch(&node_name(number), &PatchParams::default(), &patch).await?;

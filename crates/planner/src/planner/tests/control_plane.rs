@@ -113,6 +113,7 @@ fn an_upgrade_takes_the_control_plane_first_with_a_canary_of_its_own() {
     assert!(world.in_progress().is_empty());
     world.after(60);
     assert_eq!(world.in_progress(), ["y"]);
+    world.assert_says("control-plane node y is upgraded first");
     maintain_member(&mut world, "y");
     assert_eq!(world.in_progress(), ["a"]);
     world.maintain("a");
