@@ -17,11 +17,16 @@ const PACKAGE_LOCKS: [&str; 5] = [
     "/usr/lib/sysimage/rpm/.rpm.lock",
 ];
 
+/// zypper starts rpm for each package, so only this file shows its whole transaction.
+const ZYPPER: &str = "/run/zypp.pid";
+
 pub fn held(root: &Root) -> Vec<String> {
-    let packages = PACKAGE_LOCKS.into_iter().filter_map(|path| match holder(root, path) {
-        Ok(holder) => Some(format!("{} holds {path}", program(holder?))),
-        Err(error) => Some(format!("cannot check the lock {path}: {error}")),
-    });
+    let holders = PACKAGE_LOCKS.into_iter().map(|path| (path, holder(root, path)));
+    let packages =
+        holders.chain([(ZYPPER, named_process(root, ZYPPER))]).filter_map(|(path, holder)| match holder {
+            Ok(holder) => Some(format!("{} holds {path}", program(holder?))),
+            Err(error) => Some(format!("cannot check the lock {path}: {error}")),
+        });
     let inhibitors =
         inhibitors(root).unwrap_or_else(|error| vec![format!("listing the inhibitors has failed: {error}")]);
     packages.chain(inhibitors).collect()
@@ -46,6 +51,14 @@ fn flock_holder(file: &File) -> Result<Option<i32>> {
             _ => None,
         }
     }))
+}
+
+/// Returns the process whose ID is in a file, if it still runs.
+fn named_process(root: &Root, path: &str) -> Result<Option<i32>> {
+    let Some(process) = root.text(path)?.and_then(|text| text.trim().parse::<i32>().ok()) else {
+        return Ok(None);
+    };
+    Ok(std::fs::exists(format!("/proc/{process}"))?.then_some(process))
 }
 
 fn program(process: i32) -> String {

@@ -14,8 +14,8 @@ use super::locks;
 
 const SENTINEL: &str = "/var/run/reboot-required";
 const REBOOT: &str = "systemctl reboot";
-/// systemd reboots the machine on SIGRTMIN+5.
-const REBOOT_SIGNAL: i32 = 5;
+/// systemd reboots the machine on SIGRTMIN+5, as glibc counts. Our own SIGRTMIN is one higher if this program has musl.
+const REBOOT_SIGNAL: i32 = 39;
 const SENTINEL_DEADLINE: Duration = Duration::from_mins(2);
 const REBOOT_DEADLINE: Duration = Duration::from_mins(1);
 
@@ -182,13 +182,8 @@ impl<'a> Linux<'a> {
                 .map(text)
                 .any(|file| setting(&file, "REBOOT_METHOD").is_some_and(|method| method.contains("kured")))
             || self.has("/usr/lib/systemd/system/check-restart.timer");
-        let package = if matches!(system, Some("azurelinux" | "mariner")) {
-            "check-restart"
-        } else {
-            "unattended-upgrades"
-        };
         let doubt = if self.settings.mounts.is_some() { ", as far as the mounts show" } else { "" };
-        (!appears).then(|| format!("no kernel update creates {SENTINEL} here{doubt}; install {package}, or set reboot.sentinelFile"))
+        (!appears).then(|| format!("no kernel update creates {SENTINEL} here{doubt}; {}", advice(&release)))
     }
 }
 
@@ -219,7 +214,7 @@ impl System for Linux<'_> {
 
     fn reboot(&mut self) -> Attempt {
         if self.settings.mounts.is_some() {
-            let sent = Signal::rt(REBOOT_SIGNAL)
+            let sent = Signal::from_raw(REBOOT_SIGNAL)
                 .ok_or(Errno::INVAL)
                 .and_then(|signal| kill_process(Pid::INIT, signal));
             return sent.map_or_else(|error| Attempt::Failed(cannot_signal(error)), |()| Attempt::Begun);
@@ -234,6 +229,23 @@ impl System for Linux<'_> {
             )),
         }
     }
+}
+
+/// Says how the system of an os-release file gets a sentinel.
+fn advice(release: &str) -> &'static str {
+    let names = ["VARIANT_ID", "ID", "ID_LIKE"].into_iter().filter_map(|key| setting(release, key));
+    let known = names.flat_map(str::split_whitespace).find_map(|name| match name {
+        "azurelinux" | "mariner" => Some("install check-restart, and set reboot.system: azure-linux"),
+        "coreos" => Some("set reboot.system: fedora-coreos"),
+        "fedora" | "rhel" | "amzn" => Some("set reboot.system: redhat"),
+        "microos" | "opensuse-microos" | "sle-micro" | "sl-micro" => {
+            Some("set REBOOT_METHOD=kured in transactional-update.conf, and reboot.system: microos")
+        }
+        "nixos" => Some("set reboot.system: nixos"),
+        "suse" | "opensuse" => Some("set reboot.system: suse"),
+        _ => None,
+    });
+    known.unwrap_or("install unattended-upgrades, or set reboot.sentinelFile")
 }
 
 /// Returns the first word of a script, if that is plainly the name of a program.

@@ -209,11 +209,14 @@ fn knows_the_systems_that_create_the_sentinel() {
         (("usr/lib/systemd/system/check-restart.timer", ""), None),
         (("etc/os-release", "VERSION_ID=3\nID=\"azurelinux\""), Some("check-restart")),
         (("etc/os-release", "ID=debian"), Some("unattended-upgrades")),
+        (("etc/os-release", "ID=\"rocky\"\nID_LIKE=\"rhel centos fedora\""), Some("system: redhat")),
+        (("etc/os-release", "ID=fedora\nVARIANT_ID=coreos"), Some("system: fedora-coreos")),
+        (("etc/os-release", "ID=\"sles\"\nID_LIKE=\"suse\""), Some("system: suse")),
+        (("etc/os-release", "ID=opensuse-microos\nID_LIKE=\"suse opensuse\""), Some("system: microos")),
     ] {
         let (need, problems) = linux(&settings, &tree(&[file])).look();
-        let package =
-            problems.first().and_then(|problem| problem.split("install ").nth(1)?.split(',').next());
-        assert_eq!((need, package), (Need::No, advice), "{file:?}");
+        assert_eq!((need, problems.is_empty()), (Need::No, advice.is_none()), "{file:?}");
+        assert!(problems.concat().contains(advice.unwrap_or_default()), "{problems:?}");
     }
 }
 
@@ -290,4 +293,13 @@ fn names_locks_and_all_inhibitors_that_may_block() {
         [r#""backup" "all disks""#, r#""unknown" "unknown""#]
             .map(|who| format!("systemd has a blocking inhibitor: {who}"))
     );
+}
+
+#[test]
+fn the_file_of_zypper_counts_only_while_its_process_runs() {
+    let own = format!("{}\n", std::process::id());
+    for (text, holders) in [(&*own, 1), ("", 0), ("2147483647", 0), ("self", 0)] {
+        let directory = tree(&[("run/zypp.pid", text)]);
+        assert_eq!(locks::held(&Root(directory.path().into())).len(), holders, "{text}");
+    }
 }
