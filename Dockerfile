@@ -5,6 +5,8 @@
 FROM rust:1.95.0-slim-bookworm AS build
 # Use the toolchain of the image: rust-toolchain.toml would install components that a build does not need.
 ENV RUSTUP_TOOLCHAIN=1.95.0
+# pip downloads Zig, the C compiler for musl.
+RUN apt-get update && apt-get install --yes --no-install-recommends python3-pip
 WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/usr/local/cargo/registry \

@@ -59,7 +59,8 @@ fn push_succeeds_only_with_both_digests() {
 #[test]
 fn no_image_is_built_from_a_dockerfile_that_cannot_be_used() {
     let image = |change: &str| {
-        let program = "mkdir -p programs/amd64; touch programs/amd64/drainplan-controller";
+        let program =
+            r"mkdir -p programs/amd64; printf '\177ELF%14s\x3e' >programs/amd64/drainplan-controller";
         run("image", &format!("{FAKE_LICENSES}; {program}; {change}; release/image programs layout 1.0.0"))
     };
     let (has_succeeded, digest, error) = image("true");
@@ -68,6 +69,8 @@ fn no_image_is_built_from_a_dockerfile_that_cannot_be_used() {
         let (has_succeeded, digest, error) = image(change);
         assert!(!has_succeeded && error.contains("Dockerfile"), "{change}: {digest} {error}");
     }
+    let (has_succeeded, _, error) = image("mv programs/amd64 programs/arm64");
+    assert!(!has_succeeded && error.contains("for that architecture"), "{error}");
 }
 
 /// GitHub's own actions have a tag such as `v4` for each major version. Those of others may have none.
@@ -118,47 +121,45 @@ fn publish_refuses_a_wrong_registry_and_a_file_that_is_no_program() {
     for (registry, words) in
         [("registry.example/..", "REGISTRY must be"), ("registry.example/a", "for that architecture")]
     {
-        let (has_succeeded, _, error) =
-            run("publish", &format!("{prepare}; VERSION= PROGRAMS=p REGISTRY={registry} release/publish"));
+        let (has_succeeded, _, error) = run(
+            "publish",
+            &format!("{prepare}; {FAKE_LICENSES}; VERSION= PROGRAMS=p REGISTRY={registry} release/publish"),
+        );
         assert!(!has_succeeded && error.contains(words), "{error}");
     }
 }
 
 #[test]
-fn publish_builds_each_architecture_that_has_its_tools() {
+fn publish_builds_both_architectures_or_the_chosen_one() {
     // The chart's values stand in for the chart. An old program for arm64 is left from an earlier build.
     let prepare = r#"
         cp "$ROOT/Cargo.toml" .; ln -s "$ROOT/charts" .
         install -D /dev/null target/static/arm64/drainplan-controller
         fake() { printf '#!/usr/bin/env bash\n%s\n' "$2" | install -D /dev/stdin "$1"; }
-        fake bin/uname 'echo Linux x86_64'
-        fake bin/rustc 'echo rust'
         fake bin/crane true
-        fake bin/aarch64-linux-gnu-gcc false
         fake bin/helm 'cp "$2/values.yaml" "$8/drainplan-$4.tgz"'
         fake release/push 'grep "^  architectures:" "$PACKAGES"/*-chart.tgz'
         fake hack/static-build 'cpu=3e; [[ $2 != aarch64-* ]] || cpu=b7
             mkdir -p "$1"; printf "\177ELF%14s\x$cpu" >"$1/drainplan-controller"'
         export PATH=$PWD/bin:$PATH VERSION= PROGRAMS= REGISTRY=registry.example"#;
-    let target = "mkdir -p rust/lib/rustlib/aarch64-unknown-linux-gnu";
-    let compiler = "fake bin/aarch64-linux-gnu-gcc true";
-    for (tools, architectures) in
-        [(target, "[amd64]"), (compiler, "[amd64]"), (&format!("{target}; {compiler}"), "[amd64, arm64]")]
-    {
-        let (has_succeeded, printed, error) =
-            run("architectures", &format!("{prepare}; {FAKE_LICENSES}; {tools}; release/publish"));
-        assert!(has_succeeded && printed.contains(architectures), "{tools}: {printed} {error}");
-        assert_eq!(error.contains("rustup target add aarch64-"), !tools.contains(target), "{error}");
-        assert_eq!(error.contains("install gcc-aarch64-linux-gnu"), !tools.contains(compiler), "{error}");
+    let publish = |chosen: &str| {
+        run("architectures", &format!("{prepare}; {FAKE_LICENSES}; ARCHITECTURES={chosen} release/publish"))
+    };
+    for (chosen, architectures) in [("", "[amd64, arm64]"), ("amd64", "[amd64]"), ("arm64", "[arm64]")] {
+        let (has_succeeded, printed, error) = publish(chosen);
+        assert!(has_succeeded && printed.contains(architectures), "{chosen}: {printed} {error}");
     }
+    let (has_succeeded, _, error) = publish("aarch64");
+    assert!(!has_succeeded && error.contains("may have amd64 and arm64"), "{error}");
 }
 
 #[test]
-fn licenses_cover_linked_crates_rust_and_glibc() {
-    let script = r#""$ROOT/release/licenses" out "$(uname -m)-unknown-linux-gnu"; cat out/*.txt"#;
+fn licenses_cover_linked_crates_rust_and_musl() {
+    let script = r#""$ROOT/release/licenses" out "$(uname -m)-unknown-linux-musl"; cat out/*.txt"#;
     let (has_succeeded, texts, error) = run("licenses", script);
     assert!(has_succeeded, "{error}");
-    for linked in ["=== kube ", "third_party/fiat/LICENSE", "The Rust Project", "GNU LESSER GENERAL"] {
+    for linked in ["=== kube ", "third_party/fiat/LICENSE", "The Rust Project", "musl as a whole is licensed"]
+    {
         assert!(texts.contains(linked), "{linked}");
     }
     for not_linked in ["=== proptest ", "=== serde_derive ", "=== cc "] {
