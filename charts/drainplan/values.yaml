@@ -152,12 +152,15 @@ reboot:
   # If false, the pod has no privileged container and runs no command: it reads mounts, and sends systemd the signal for a reboot.
   # See docs/chart.md#without-privileges.
   privileged: true
-  # The machine needs a reboot while it has this file. Default: /var/run/reboot-required
+  # The system of the nodes, which chooses the sentinel: debian (also Ubuntu), redhat (also Fedora, Amazon Linux and the relatives of RHEL),
+  # suse, fedora-coreos, flatcar, microos, azure-linux or nixos. See docs/chart.md#operating-systems.
+  system: debian
+  # Your own sentinel: the machine needs a reboot while it has this file. Default: that of the system, such as /var/run/reboot-required
   sentinelFile: ""
   # Instead of a file: a command that exits with 0 if the machine needs a reboot, and with 1 if not. Any other code is an error.
   sentinelCommand: ""
-  # How often the sentinel is checked: 1 to 86400.
-  sentinelIntervalSeconds: 10
+  # How often the sentinel is checked: 1 to 86400. Default: 10, or 300 on redhat and 60 on fedora-coreos
+  sentinelIntervalSeconds: null
   # The resources of the container that runs both commands. Default: requests of 1m and 8Mi, and a limit of 256Mi
   resources: {}
   # The resources of the container that talks to the API server. Both values are merged into the defaults.

@@ -73,6 +73,7 @@ const CASES: &[Case] = cases![
     reboots::a_crashing_daemon_set_stops_the_plan_at_one_node,
     pods::drains_nine_kinds_of_pods,
     pods::names_a_replacement_that_cannot_mount,
+    reboots::the_agent_reads_nothing_of_other_pods,
     failures::works_with_ipv6_first,
     isolation::the_cluster_reaches_nothing_outside,
 ];

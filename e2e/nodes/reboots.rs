@@ -1,7 +1,7 @@
 //! The two ways to reboot nodes that the manual offers, and the pods that stay on them. Only the reboot command is replaced.
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase, names};
+use drainplan::api::{DrainPlanStatus, PlanPhase, names, shell_word};
 use harness::{
     Check, PlanRun, Recorder, boot_id, cordoned, in_repository, is_ready, node_of, owned_by, ready_pods,
 };
@@ -225,6 +225,33 @@ pub async fn the_component_checks_its_machine_and_waits_for_locks(cluster: &Clus
     cluster.sh("testbed exec n1 rm /run/busy").await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure_reboots([1, 0, 0])
+}
+
+/// The pod has hostPID, and /proc shows each user the files and the variables of its own processes.
+pub async fn the_agent_reads_nothing_of_other_pods(cluster: &Cluster) -> Result<()> {
+    cluster
+        .install(&format!(
+            "{COMPONENT} --set reboot.rebootCommand={RESTART} --set reboot.sentinelCommand='exit 1'"
+        ))
+        .await?;
+    are_unready(cluster, &[]).await?;
+    let first = "--selector app.kubernetes.io/name=drainplan --output 'jsonpath={.items[0].spec.nodeName}'";
+    let node = cluster.sh(&format!("kubectl get pods --namespace drainplan-system {first}")).await?;
+    let script = r#"
+        agent=$(pgrep -of '^/drainplan-controller reboot-agent') controller=$(pgrep -of '^/drainplan-controller --')
+        for reader in $agent $controller; do
+            for file in root/var/run/secrets/kubernetes.io/serviceaccount/token environ; do
+                ! setpriv --reuid $(stat -c %u /proc/$reader) --regid $(stat -c %g /proc/$reader) --clear-groups \
+                    cat /proc/$controller/$file &>/dev/null || echo -n "${file##*/} "
+            done
+            echo -n '| '
+        done"#;
+    let read = cluster.sh(&format!("testbed exec {} bash -ec {}", node.trim(), shell_word(script))).await?;
+    ensure!(
+        read.trim() == "| token environ |",
+        "the agent, and then the controller itself, can read: {read}"
+    );
+    Ok(())
 }
 
 /// Installs drainplan, and applies the plan that reboots each node once.

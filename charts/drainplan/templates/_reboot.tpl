@@ -2,7 +2,7 @@
 {{- define "drainplan.configureReboot" }}
 {{- $root := index . 0 }}
 {{- /* `helm upgrade --reuse-values` from an older chart has no such value. */}}
-{{- $reboot := $root.Values.reboot | default dict }}
+{{- $reboot := $root.Values.reboot | default dict | deepCopy }}
 {{- $metadata := (index . 1).metadata }}
 {{- $pod := (index . 1).spec }}
 {{- $agent := index $pod.containers 0 }}
@@ -16,6 +16,7 @@
 {{- if and $reboot.sentinelCommand $reboot.sentinelFile }}
 {{- fail "set only one of reboot.sentinelCommand and reboot.sentinelFile, and the other one to null" }}
 {{- end }}
+{{- include "drainplan.applySystem" (list $root $reboot) }}
 {{- $variables := dict "IS_REBOOT_REQUIRED" $reboot.sentinelCommand "REBOOT" $reboot.rebootCommand "SENTINEL_FILE" $reboot.sentinelFile }}
 {{- with $reboot.sentinelIntervalSeconds }}
 {{- $_ := set $variables "SENTINEL_SECONDS" (toString (int .)) }}
@@ -44,13 +45,28 @@
 {{- $_ := set $pod "imagePullSecrets" . }}
 {{- end }}
 {{- if not (dig "privileged" true $reboot) }}
-{{- include "drainplan.dropPrivileges" (list $root $pod) }}
+{{- include "drainplan.dropPrivileges" (list $root $pod $reboot) }}
 {{- end }}
 {{- end }}
 
-{{- /* Applies unprivileged.yaml, and refuses the values that need privileges. Takes (list $ spec). */}}
+{{- /* Adds the sentinel of reboot.system from systems.yaml, unless the values have their own. Takes (list $ reboot). */}}
+{{- define "drainplan.applySystem" }}
+{{- $reboot := index . 1 }}
+{{- $system := index ((index . 0).Files.Get "systems.yaml" | fromYaml) ($reboot.system | default "debian") }}
+{{- if not (or $reboot.sentinelCommand $reboot.sentinelFile) }}
+{{- if dig "privileged" true $reboot }}
+{{- $_ := merge $reboot (omit $system "fileWithoutPrivileges") }}
+{{- else if and $system.sentinelCommand (not $system.fileWithoutPrivileges) }}
+{{- fail (printf "reboot.system=%s asks the machine with a command, which needs reboot.privileged=true" $reboot.system) }}
+{{- else }}
+{{- $_ := set $reboot "sentinelFile" ($system.fileWithoutPrivileges | default $system.sentinelFile) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Applies unprivileged.yaml, and refuses the values that need privileges. Takes (list $ spec reboot). */}}
 {{- define "drainplan.dropPrivileges" }}
-{{- $reboot := (index . 0).Values.reboot }}
+{{- $reboot := index . 2 }}
 {{- $pod := index . 1 }}
 {{- $machine := index $pod.containers 1 }}
 {{- if $reboot.sentinelCommand }}

@@ -25,6 +25,8 @@ spec:
       - operator: Exists
       nodeSelector:
         kubernetes.io/os: linux
+      # This covers all containers, and /proc shows the files and variables of each process of the same user. So the agent has a user ID
+      # that neither the controller nor a common image has.
       hostPID: true
       # A new agent must wait until the container `machine` has looked at the locks and at the sentinel.
       initContainers:
@@ -36,8 +38,8 @@ spec:
           limits: {memory: 64Mi}
         securityContext:
           runAsNonRoot: true
-          runAsUser: 65532
-          runAsGroup: 65532
+          runAsUser: 64273
+          runAsGroup: 64273
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
           capabilities: {drop: [ALL]}
@@ -58,8 +60,8 @@ spec:
           limits: {memory: 64Mi}
         securityContext:
           runAsNonRoot: true
-          runAsUser: 65532
-          runAsGroup: 65532
+          runAsUser: 64273
+          runAsGroup: 64273
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
           capabilities: {drop: [ALL]}
@@ -72,7 +74,7 @@ spec:
         args: [machine, run, --log-format=json]
         env:
         # Both commands run on the machine itself. The first one exits with 0 if a reboot is needed, and with 1 if not. Anything else
-        # is an error. If it is empty, SENTINEL_FILE decides. docs/chart.md has the settings for other systems.
+        # is an error. If it is empty, SENTINEL_FILE decides. charts/drainplan/systems.yaml has the settings for other systems.
         - {name: IS_REBOOT_REQUIRED, value: ""}
         - {name: REBOOT, value: systemctl reboot}
         - {name: SENTINEL_SECONDS, value: "10"}
