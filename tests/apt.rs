@@ -29,6 +29,10 @@ pub const TESTS: &[Test] = &[
         reaches_the_next_minor_version_and_changes_no_source,
     ),
     ("k3s_and_rke2_only_check_before_the_drain", k3s_and_rke2_only_check_before_the_drain),
+    (
+        "k3s_refuses_before_the_drain_what_its_upgrade_would",
+        k3s_refuses_before_the_drain_what_its_upgrade_would,
+    ),
 ];
 
 /// Returns why this machine cannot run the tests.
@@ -200,6 +204,13 @@ impl Machine {
         let file = format!("bin/{name}");
         self.write(&file, &format!("#!/bin/sh\necho \"{name} $*\" >>calls\n{more}\n"));
         fs::set_permissions(self.0.join(file), fs::Permissions::from_mode(0o755)).unwrap();
+    }
+
+    /// Writes the installed k3s, and the script of the image, which finds it.
+    fn install_k3s(&self, version: &str, month: &str) {
+        self.stand_in("installed", &k3s(version, month));
+        self.stand_in("upgrade.sh", "get_k3s_process_info() { K3S_BIN_PATH=/k3s; }");
+        self.sh("mkdir -p host; ln -sf ../bin/installed host/k3s");
     }
 
     /// Starts a process that holds a lock until it is killed or dropped.
@@ -423,13 +434,43 @@ fn k3s_and_rke2_only_check_before_the_drain() {
         let (machine, sample) = (Machine::new(name), format!("upgrade-{name}"));
         machine.sh("ln -s bin opt");
         machine.stand_in(name, &format!("echo '{name} version {version} (0123abcd)'"));
-        machine.stand_in("upgrade.sh", "");
+        machine.install_k3s("v1.34.0+k3s1", "2026-01");
         assert!(machine.run_with(&sample, &[BEFORE_DRAIN]).status.success());
         fails_with(&machine.run_with(&sample, &[BEFORE_DRAIN, VERSION]), "but the image has");
-        assert!(!machine.read("calls").contains("upgrade.sh"));
+        assert!(!machine.read("calls").contains("upgrade.sh upgrade"));
         assert!(machine.run(&sample).status.success());
         assert!(machine.read("calls").ends_with("upgrade.sh upgrade\n"));
         machine.sh("mkdir -p host/etc/rancher/agent");
         fails_with(&machine.run_with(&sample, &[BEFORE_DRAIN]), "Rancher manages");
     }
+}
+
+/// Returns a script that answers as this build of k3s.
+fn k3s(version: &str, month: &str) -> String {
+    format!(
+        r#"case $1 in
+            kubectl) echo clientVersion:; echo '  buildDate: "{month}-20T12:30:15Z"' ;;
+            *) echo 'k3s version {version} (0123abcd)'; echo 'go version go1.25.7' ;;
+        esac"#
+    )
+}
+
+fn k3s_refuses_before_the_drain_what_its_upgrade_would() {
+    let machine = Machine::new("k3s-builds");
+    machine.sh("ln -s bin opt");
+    machine.stand_in("k3s", &k3s("v1.35.2+k3s1", "2026-03"));
+    let check = || machine.run_with("upgrade-k3s", &[BEFORE_DRAIN]);
+    for (version, month) in [("v1.34.10+k3s1", "2026-03"), ("v1.35.1+k3s1", "2025-12")] {
+        machine.install_k3s(version, month);
+        assert!(check().status.success(), "{version}: {:?}", check());
+    }
+    for (version, month, why) in
+        [("v1.34.9+k3s1", "2026-04", "from 2026-04"), ("v1.35.10+k3s1", "2026-03", "is newer")]
+    {
+        machine.install_k3s(version, month);
+        fails_with(&check(), why);
+    }
+    machine.stand_in("upgrade.sh", "get_k3s_process_info() { echo 'No K3s pids found'; exit 1; }");
+    fails_with(&check(), "No K3s pids");
+    assert!(!machine.read("calls").contains("upgrade.sh upgrade"));
 }

@@ -49,6 +49,16 @@ spec:
                   *) echo "The plan asks for $KUBELET_VERSION, but the image has $found"; exit 1 ;;
               esac
               if [ "$STEP" = maintenance ]; then exec /bin/upgrade.sh upgrade; fi
+              # The upgrade would refuse these cases only after the drain. Its function finds the running k3s, and changes nothing.
+              installed=/host$(set +u; . /bin/upgrade.sh; get_k3s_process_info >&2; echo "$K3S_BIN_PATH")
+              version() { "$1" --version | sed -n '1s/^.* v\([0-9.]*\).*/\1/p'; }
+              month() { "$1" kubectl version --client --output yaml | sed -n 's/^ *buildDate: "\([0-9]*-[0-9]*\).*/\1/p'; }
+              is_older() { [ -n "$1" ] && [ "$(printf '%s\n' "$1" "$2" | sort -V | tail -n 1)" != "$1" ]; }
+              if is_older "$(version /opt/k3s)" "$(version "$installed")"; then
+                  echo "This node has k3s $(version "$installed") on its disk, which is newer than $KUBELET_VERSION"; exit 1
+              elif is_older "$(month /opt/k3s)" "$(month "$installed")"; then
+                  echo "$KUBELET_VERSION is from $(month /opt/k3s), and this node's k3s from $(month "$installed"): choose a later patch version"; exit 1
+              fi
             terminationMessagePolicy: FallbackToLogsOnError
             securityContext:
               privileged: true
