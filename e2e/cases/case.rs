@@ -25,6 +25,8 @@ pub struct Case {
     pub need: Need,
     /// Whether the case runs with --slow only.
     pub slow: bool,
+    /// Options of `e2e/testbed up`, for a control plane of its own.
+    pub options: &'static [&'static str],
     pub run: fn(CaseEnv) -> BoxFuture<'static, Result<()>>,
 }
 
@@ -41,7 +43,9 @@ impl Case {
 
     /// Runs the case until its timeout. The error of a failed case shows its objects and the logs.
     async fn run_on(self, seat: &Seat) -> Result<()> {
-        let env = CaseEnv::new(seat.installation().await?, &format!("e2e-{:02}", self.number)).await?;
+        let env =
+            CaseEnv::new(seat.installation_with(self.options).await?, &format!("e2e-{:02}", self.number))
+                .await?;
         let limit = if self.slow { SLOW_TIMEOUT } else { TIMEOUT };
         let result = match timeout(limit, AssertUnwindSafe((self.run)(env.clone())).catch_unwind()).await {
             Ok(Ok(result)) => result.and_then(|()| env.ensure_all_compared(self.number)),
@@ -88,6 +92,7 @@ macro_rules! case {
             name: stringify!($name),
             need: harness::schedule::Need::$need,
             slow: $slow,
+            options: &[],
             run: |env| Box::pin($name(env)),
         }
     };

@@ -2,7 +2,7 @@
 
 use anyhow::{Result, ensure};
 use drainplan::api::PlanPhase;
-use harness::CaseEnv;
+use harness::{CaseEnv, Installation, PlanRun, Template};
 use serde_json::json;
 
 use super::case::{Case, own};
@@ -18,6 +18,7 @@ pub fn cases() -> Vec<Case> {
         own!(311, etcd_nodes_go_one_at_a_time),
         own!(313, upgrade_takes_the_control_plane_first),
         own!(314, only_control_plane_node_is_rebooted_on_request),
+        Case { options: &["--store", "kine"], ..own!(505, a_single_server_reboots_with_its_store) },
     ]
 }
 
@@ -63,6 +64,7 @@ async fn upgrade_takes_the_control_plane_first(env: CaseEnv) -> Result<()> {
         env.plan("plan", maintaining(&all, "Upgrade", &json!({"pace": {"maxConcurrentNodes": 2}}))).await?;
     says(&plan, &[&format!("node {y}: control-plane node {x} is in progress")]).await?;
     boot(&env, x).await?;
+    says(&plan, &[&format!("control-plane node {y} is upgraded first")]).await?;
     boot(&env, y).await?;
     env.node_in_maintenance(b).await?;
     ensure_order(&plan, &all, &[&[x], &[y], &[a, b]])?;
@@ -90,7 +92,41 @@ async fn only_control_plane_node_is_rebooted_on_request(env: CaseEnv) -> Result<
     installation.testbed.component("start", "kube-apiserver").await?;
     reboot(&env, "etcd", a).await?;
     // The watch of the test has ended with the API server.
-    let plan = harness::PlanRun::watch(env.client(), &plan.name).await?;
+    let plan = PlanRun::watch(env.client(), &plan.name).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     env.node_becomes(a, false, &[]).await
+}
+
+/// As on k3s, one machine has the API server, kine and the controller. The agents follow after it.
+async fn a_single_server_reboots_with_its_store(env: CaseEnv) -> Result<()> {
+    let all = env.nodes(["a", "b", "c"], 110).await?;
+    let [server, agents @ ..] = &all;
+    label(&env, server, "node-role.kubernetes.io/control-plane", Some("true")).await?;
+    env.namespace.deployment("web", 6, &Template::new()).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
+    env.namespace.all_ready("web", 6).await?;
+    let pace = json!({"pace": {"allowControlPlaneOutage": true, "order": "ByName"}});
+    let plan = env.plan("plan", maintaining(&all, "Reboot", &pace)).await?;
+    env.node_in_maintenance(server).await?;
+
+    let Installation { testbed, controller } = &*env.installation;
+    ensure!(testbed.dir().join("kine").exists(), "the store is not kine");
+    testbed.component("stop", "etcd").await?;
+    testbed.component("stop", "kube-apiserver").await?;
+    controller.kill()?;
+    controller.spawn()?;
+    testbed.component("start", "etcd").await?;
+    testbed.component("start", "kube-apiserver").await?;
+
+    // The watch of the test has ended with the API server.
+    let plan = PlanRun::watch(env.client(), &plan.name).await?;
+    for node in &all {
+        boot(&env, node).await?;
+    }
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure_order(&plan, &all, &[&[server], &[&agents[0]], &[&agents[1]]])?;
+    for node in &all {
+        env.node_becomes(node, false, &[]).await?;
+    }
+    env.namespace.all_ready("web", 6).await.map(drop)
 }

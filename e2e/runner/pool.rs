@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use anyhow::{Context as _, Result};
 use harness::schedule::{Need, PlaneId, Schedule};
-use harness::{GitOpsCheck, Installation, Recording};
+use harness::{GitOpsCheck, Installation, Recording, Testbed};
 use tokio::sync::{OnceCell, oneshot};
 
 /// A control plane with drainplan installed, once a test has asked for it. It is removed when it is dropped.
@@ -23,13 +23,18 @@ pub struct Seat {
 impl Seat {
     /// Returns the control plane, with the shipped manifests and a running controller.
     pub async fn installation(&self) -> Result<Arc<Installation>> {
+        self.installation_with(&[]).await
+    }
+
+    /// The same with options of `e2e/testbed up`, which only a test with a control plane of its own may have.
+    pub async fn installation_with(&self, options: &[&str]) -> Result<Arc<Installation>> {
         let plane = self.plane.get_or_try_init(|| async {
             let program = match std::env::var_os("E2E_CONTROLLER") {
                 Some(other) => PathBuf::from(other),
                 None => harness::program("drainplan-controller")?,
             };
             let name = format!("e2e-{}-{}", std::process::id(), self.id);
-            let installation = Installation::create(&name, false, program).await?;
+            let installation = Installation::on(Testbed::up_with(&name, options).await?, program).await?;
             let recording = self.gitops.as_ref().map(|gitops| gitops.record(installation.client()));
             anyhow::Ok((recording, Arc::new(installation)))
         });

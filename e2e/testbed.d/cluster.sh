@@ -123,7 +123,7 @@ KUBECONFIG
 # cluster_up NAME [OPTION…]
 cluster_up() {
     (($#)) || die "usage: e2e/testbed up NAME [OPTION…]"
-    local name=$1 components=("${COMPONENTS[@]}") arguments=()
+    local name=$1 components=("${COMPONENTS[@]}") arguments=() store=${TESTBED_STORE:-etcd}
     shift
     [[ $name =~ ^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$ ]] || die "\"$name\" is not a valid cluster name: use lowercase letters, digits and dashes"
     while (($#)); do
@@ -136,6 +136,10 @@ cluster_up() {
                 arguments+=("$2")
                 shift
                 ;;
+            --store)
+                store=${2:-}
+                (($# < 2)) || shift
+                ;;
             *) die "unknown option of up: $1" ;;
         esac
         shift
@@ -143,10 +147,13 @@ cluster_up() {
     # shellcheck disable=SC2206 # removed components are empty
     components=(${components[@]})
 
-    local owner bin began=$SECONDS
+    [[ $store == etcd || $store == kine ]] || die "the store is etcd or kine, not \"$store\""
+
+    local owner bin kine='' began=$SECONDS
     umask 077
     owner=$(owner_line)
     build
+    [[ $store != kine ]] || kine=$(kine_program)
     bin=$(bin_dir)
     lock_state
     remove_orphans
@@ -155,6 +162,7 @@ cluster_up() {
     DIR=$STATE/$name
     mkdir "$DIR"
     ln -s "$bin" "$DIR/bin"
+    [[ -z $kine ]] || ln -s "$kine" "$DIR/kine"
     printf '%s\n' "$owner" >"$DIR/owner"
     trap cluster_abandon EXIT
     trap 'exit 129' HUP
@@ -233,7 +241,7 @@ cluster_create() {
     env -i PATH="$bin:$PATH" HOME="$dir" KWOK_WORKDIR="$dir/kwok" \
         kwokctl create cluster --name "${dir##*/}" --config "$dir/config.yaml" --kubeconfig "$dir/kubeconfig" \
         --kube-audit-policy "$E2E/cluster/audit-policy.yaml" --timeout 120s --wait 0s \
-        --etcd-binary "$bin/etcd" --kube-apiserver-binary "$bin/kube-apiserver" \
+        --etcd-binary "$(store_program "$dir")" --kube-apiserver-binary "$bin/kube-apiserver" \
         --kube-controller-manager-binary "$bin/kube-controller-manager" \
         --kube-scheduler-binary "$bin/kube-scheduler" --kwok-controller-binary "$bin/kwok" \
         --etcd-port "$(component_port "$dir" etcd)" --kube-apiserver-port "$(component_port "$dir" kube-apiserver)" \

@@ -50,7 +50,14 @@ component_healthy() {
     port=$(component_port "$dir" "$2")
     local get=(curl --silent --fail --max-time 2 --noproxy '*')
     case $2 in
-        etcd) [[ $("${get[@]}" "http://127.0.0.1:$port/health") == *'"true"'* ]] ;;
+        etcd)
+            if has_kine "$dir"; then
+                # kine has no health check, and listens only when its database is open.
+                (: <"/dev/tcp/127.0.0.1/$port") 2>/dev/null
+            else
+                [[ $("${get[@]}" "http://127.0.0.1:$port/health") == *'"true"'* ]]
+            fi
+            ;;
         kube-apiserver)
             "${get[@]}" --cacert "$dir/pki/ca.crt" --cert "$dir/pki/admin.crt" --key "$dir/pki/admin.key" \
                 "https://127.0.0.1:$port/readyz" >/dev/null
