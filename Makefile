@@ -1,4 +1,4 @@
-# The commands to remember: check, test, test-extended, test-nodes, test-databases, test-kubeadm, test-machine, test-neighbours, test-slow, bench, demo. `make steps` lists the single steps they consist of.
+# The commands to remember: check, test, test-extended, test-nodes, test-databases, test-kubeadm, test-machine, test-neighbours, test-systems, test-slow, bench, demo. `make steps` lists the single steps they consist of.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory --no-builtin-rules
@@ -28,7 +28,7 @@ SLOW := fidelity first-tier test-extended bench-budgets site-check monitoring-ch
 
 # ── Commands: a comment after ## is shown by `make help`
 
-.PHONY: help check test test-extended test-nodes test-databases test-kubeadm test-machine test-neighbours test-slow bench demo
+.PHONY: help check test test-extended test-nodes test-databases test-kubeadm test-machine test-neighbours test-systems test-slow bench demo
 help:
 	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / {printf "  make %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
@@ -65,6 +65,11 @@ test-machine: ## Reboots a Debian guest in QEMU with the chart and the reboot co
 
 test-neighbours: testbed build ## Runs drainplan beside the real Argo CD, Flux, Karpenter, k9s and Rook; needs micromamba. [ONLY="argocd argocd-chart flux flux-chart karpenter k9s rook"]
 	@$(STAGE) "real neighbours" e2e/neighbours/run $(DEBUG) $(ONLY)
+
+test-systems: testbed ## Runs the shipped programs with Fedora's resolver, on arm64, and beside dnf, zypper and talosctl; needs root on amd64. [ONLY="names arm64 rpm talos"]
+	@$(STAGE) "programs for amd64" hack/static-build target/static/amd64
+	@$(if $(filter arm64,$(or $(ONLY),arm64)),$(STAGE) "programs for arm64" hack/static-build target/static/arm64 aarch64-unknown-linux-musl)
+	@for name in $(or $(ONLY),names arm64 rpm talos); do $(STAGE) "$$name" "e2e/systems/$$name" target/static/amd64 || failed=1; done; exit $${failed:-0}
 
 test-slow: $(SLOW) ## Runs make test-extended, and the tests that take hours together. For each night.
 
@@ -272,8 +277,10 @@ fidelity: testbed-newest build # Compares simulated drains with the same drains 
 	@$(STAGE) "fidelity" $(TEST) --test fidelity -- $(ONLY)
 
 .PHONY: nodes-quick
-nodes-quick: # Runs an install, a reboot and a bad update on real nodes, with programs that are not optimized; needs root. [CLUSTERS=3]
-	@$(STAGE) "static programs" e2e/nodes/quick-programs $(DEBUG)/static
+nodes-quick: static = $(DEBUG)/static/$(shell dpkg --print-architecture)
+nodes-quick: # Checks that the static programs resolve names. Then runs an install, a reboot and a bad update on real nodes. Optimizes nothing; needs root. [CLUSTERS=3]
+	@$(STAGE) "static programs" env PROFILE=dev hack/static-build $(static)
+	@$(STAGE) "host names" e2e/systems/names $(static)
 	@PROGRAMS=$(DEBUG)/static $(MAKE) test-nodes ONLY=--quick
 
 .PHONY: database-packages bench-database bench-kured
@@ -333,7 +340,7 @@ live-view-picture: testbed build # Takes docs/images/live-view.png from a plan t
 	@$(STAGE) "picture of the live view" hack/live-view-picture $(DEBUG)
 
 .PHONY: publish install-plugin dist release-rehearsal workflows-check install-check plugin-check cross-check clean
-publish: # Builds the image and the chart, and pushes them to your registry. [REGISTRY=registry.example.com/platform]
+publish: # Builds the image and the chart, and pushes them to your registry. [REGISTRY=registry.example.com/platform ARCHITECTURES="amd64 arm64"]
 	@$(STAGE) "image and chart" release/publish
 
 install-plugin: # Installs the plugin of the same build. [BIN=~/.cargo/bin]
@@ -354,7 +361,7 @@ install-check: testbed workflows-check # Follows docs/install.md with a registry
 plugin-check: testbed # Installs the plugin from git, the crate and the archive; each drains a node and serves the lab. [ONLY="git crate archive" PROGRAMS=directory]
 	@$(STAGE) "ways to install the plugin" e2e/plugin-check $(ONLY)
 
-cross-check: # Runs clippy on the programs for macOS and Windows. Needs rustup, and Zig or micromamba. [TARGETS=aarch64-apple-darwin]
+cross-check: # Runs clippy on the programs for macOS and Windows. Needs rustup, and Zig or pip. [TARGETS=aarch64-apple-darwin]
 	@$(STAGE) "lints for macOS and Windows" hack/cross-check $(TARGETS)
 
 clean: # Removes the build directory. The control plane and tools in ~/.cache/drainplan stay.

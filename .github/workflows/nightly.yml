@@ -41,9 +41,6 @@ jobs:
         key: tools-cases-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
     - uses: Swatinem/rust-cache@v2.8.1
       with: {shared-key: cases, save-if: false}
-    # For Zig.
-    - if: matrix.part == 'cross-check'
-      uses: mamba-org/setup-micromamba@v2.0.5
     # Some parts run the programs in a user namespace, which Ubuntu forbids by default.
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: make "$PART"
@@ -75,6 +72,16 @@ jobs:
       with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-machine
+
+  systems:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
+    - uses: mamba-org/setup-micromamba@v2.0.5
+    - run: sudo --preserve-env env "PATH=$PATH" make test-systems
 
   databases:
     runs-on: ubuntu-24.04

@@ -54,18 +54,23 @@ go_source() {
 
 # ── The cluster and the processes beside it
 
-# cluster_up [OPTION…]: starts a testbed cluster, and sets WORK, KUBECONFIG and PATH. Some neighbours listen on all addresses. So
-# the script first starts again, in a network namespace that has only loopback. All ports are free there.
-cluster_up() {
-    if [[ ${ISOLATED:-} != "$SCRIPT" ]]; then
-        e2e/testbed build
-        ISOLATED=$SCRIPT exec unshare --map-root-user --net "$SCRIPT" "$PROGRAMS"
-    fi
+# isolate: starts the script again in a network namespace that has only loopback, because some neighbours listen on all addresses.
+# All ports are free there. Then sets WORK.
+isolate() {
+    [[ ${ISOLATED:-} == "$SCRIPT" ]] || ISOLATED=$SCRIPT exec unshare --map-root-user --net "$SCRIPT" "$PROGRAMS"
     ip link set lo up
     WORK=$(mktemp -d -t "drainplan-$CLUSTER.XXXXXX")
     mkdir "$WORK"/{bin,home,logs,pids}
     trap leave EXIT
     trap 'exit 130' HUP INT TERM
+    # No script may find the caller's cluster.
+    export KUBECONFIG=$WORK/home/kubeconfig
+}
+
+# cluster_up [OPTION…]: isolates the script, starts a testbed cluster, and sets KUBECONFIG and PATH.
+cluster_up() {
+    e2e/testbed build
+    isolate
     ln -s "$(e2e/testbed bin)/kubectl" "$PROGRAMS"/{drainplan-controller,kubectl-drainplan} "$WORK/bin"
     export TESTBED_DIR=$WORK/clusters TESTBED_OWNER=$$ KUBECACHEDIR=$WORK/home/.kube/cache PATH=$WORK/bin:$PATH
     KUBECONFIG=$(e2e/testbed up "$CLUSTER" "$@" 2>"$WORK/logs/testbed.log" | tail -n 1) ||
@@ -124,12 +129,12 @@ leave() {
         sleep infinity &
         wait $! || kill $! 2>/dev/null || true
     fi
-    if ((code)); then
+    if ((code)) && [[ -s $KUBECONFIG ]]; then
         kubectl get --request-timeout 20s -A -o yaml drainplans,nodes,pods,pdb,events >"$WORK/logs/objects.yaml" 2>&1
         cp -rL "$TESTBED_DIR/$CLUSTER/logs" "$WORK/logs/cluster" 2>/dev/null
     fi
     for file in "$WORK"/pids/*; do [[ ! -e $file ]] || stop "${file##*/}"; done
-    e2e/testbed down "$CLUSTER"
+    [[ ! -d $WORK/clusters ]] || e2e/testbed down "$CLUSTER"
     if ((code)); then say "the logs are in $WORK/logs"; else rm -rf "$WORK"; fi
     printf '%s: %d passed, %d failed%s, %d s\n' "$CLUSTER" "$passed" "$failed" "$( ((code == 0 || failed)) || echo ', ended early')" "$SECONDS"
     exit "$code"
