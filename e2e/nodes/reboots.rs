@@ -124,7 +124,7 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     answers.none_failed("two reboots")?;
     let told: Vec<String> = received.try_iter().collect();
     let of_n3: Vec<&String> =
-        told.iter().filter(|text| text.contains("n3") && !text.starts_with("DrainPlan")).collect();
+        told.iter().filter(|text| text.contains("n3") && !text.starts_with("nodes: DrainPlan")).collect();
     ensure!(
         of_n3 == ["⏳ node n3", "Rebooting node n3", "Node n3 rebooted & uncordoned successfully!"],
         "{told:#?}"
