@@ -159,7 +159,7 @@ reboot:
   sentinelFile: ""
   # Instead of a file: a command that exits with 0 if the machine needs a reboot, and with 1 if not. Any other code is an error.
   sentinelCommand: ""
-  # How often the sentinel is checked: 1 to 86400. Default: 10, or 300 on redhat and 60 on fedora-coreos
+  # How often the sentinel is checked: 1 to 86400. Default: 10, but for a command 300 on redhat and 60 on fedora-coreos
   sentinelIntervalSeconds: null
   # The resources of the container that runs both commands. Default: requests of 1m and 8Mi, and a limit of 256Mi
   resources: {}

@@ -7,6 +7,9 @@
 {{- $_ := unset $spec.pods "rules" }}
 {{- $spec = mergeOverwrite $spec ($reboot.plan.spec | default dict) }}
 {{- include "drainplan.dropNulls" $spec }}
+{{- if not $spec.nodes }}
+{{- fail "reboot.plan.spec.nodes cannot be null, because each plan selects nodes: leave it out for the default" }}
+{{- end }}
 {{- /* The rule for Jobs follows those of the user, and takes at most half of timeouts.node. A plan may have 50 rules. */}}
 {{- $timeout := dig "timeouts" "node" "15m" $spec | toString }}
 {{- $half := div (toDate "2006-01-02Z07" "1970-01-01Z" | dateModify $timeout | unixEpoch | atoi) 2 }}
@@ -47,12 +50,18 @@ spec:
   {{- toYaml $spec | nindent 2 }}
 {{- end }}
 
-{{- /* Fails for a time zone that the CRD would refuse. In values.schema.json, the error would list all 600 names. */}}
-{{- define "drainplan.checkTimeZones" }}
+{{- /* Fails for a schedule or a time zone that the CRD would refuse. In values.schema.json, the error would list all 600 zones. */}}
+{{- define "drainplan.checkWindows" }}
 {{- with (.Values.reboot.plan.spec | default dict).windows }}
 {{- $schema := (first ($.Files.Get "crd.yaml" | fromYaml).spec.versions).schema.openAPIV3Schema }}
-{{- $check := first (index $schema.properties.spec.properties.windows.items.properties.timeZone "x-kubernetes-validations") }}
+{{- $fields := $schema.properties.spec.properties.windows.items.properties }}
+{{- $check := first (index $fields.timeZone "x-kubernetes-validations") }}
+{{- $cron := first (index $fields.schedule "x-kubernetes-validations") }}
+{{- $pattern := $cron.rule | trimPrefix "self.matches('" | trimSuffix "')" | replace `\\` `\` }}
 {{- range . }}
+{{- if not (regexMatch $pattern (.schedule | default "")) }}
+{{- fail (printf "reboot.plan.spec.windows: the schedule %q %s" (.schedule | default "") $cron.message) }}
+{{- end }}
 {{- if and .timeZone (not (contains (squote (lower .timeZone)) $check.rule)) }}
 {{- fail (printf "reboot.plan.spec.windows: the timeZone %q %s" .timeZone $check.message) }}
 {{- end }}

@@ -53,14 +53,19 @@
 {{- define "drainplan.applySystem" }}
 {{- $reboot := index . 1 }}
 {{- $system := index ((index . 0).Files.Get "systems.yaml" | fromYaml) ($reboot.system | default "debian") }}
-{{- if not (or $reboot.sentinelCommand $reboot.sentinelFile) }}
+{{- if regexMatch `^\s*(\S*/|dnf\s+)?needs-restarting\s+(-r|--reboothint)\s*$` ($reboot.sentinelCommand | default "") }}
+{{- fail "reboot.sentinelCommand must exit with 0 if a reboot is needed, and needs-restarting does the opposite: remove it, and set reboot.system=redhat" }}
+{{- else if not (or $reboot.sentinelCommand $reboot.sentinelFile) }}
 {{- if dig "privileged" true $reboot }}
-{{- $_ := merge $reboot (omit $system "fileWithoutPrivileges") }}
+{{- $_ := merge $reboot (pick $system "sentinelCommand" "sentinelFile") }}
 {{- else if and $system.sentinelCommand (not $system.fileWithoutPrivileges) }}
-{{- fail (printf "reboot.system=%s asks the machine with a command, which needs reboot.privileged=true" $reboot.system) }}
+{{- fail (printf "reboot.system=%s asks the machine with a command, so set reboot.privileged=true, or your own reboot.sentinelFile" $reboot.system) }}
 {{- else }}
 {{- $_ := set $reboot "sentinelFile" ($system.fileWithoutPrivileges | default $system.sentinelFile) }}
 {{- end }}
+{{- end }}
+{{- if $reboot.sentinelCommand }}
+{{- $_ := merge $reboot (pick $system "sentinelIntervalSeconds") }}
 {{- end }}
 {{- end }}
 

@@ -15,7 +15,7 @@ delete a plan of an earlier chart, if that plan left the release.
 {{- if not .Values.components.reboot }}
 {{- fail "reboot.plan.enabled needs components.reboot" }}
 {{- end }}
-{{- include "drainplan.checkTimeZones" $ }}
+{{- include "drainplan.checkWindows" $ }}
 {{- include "drainplan.checkExclusions" $ }}
 {{- $seesCluster := lookup "v1" "Namespace" "" "kube-system" }}
 {{- if $seesCluster }}

@@ -31,6 +31,9 @@ fn sentinel(kured: &Kured, flags: &Flags, values: &mut Values) -> Result<()> {
     if let Some(command) = command(flags, "reboot-sentinel-command", "reboot.sentinelCommand", values)? {
         values.set("reboot.sentinelCommand", command);
         values.set("reboot.sentinelIntervalSeconds", period.min(86_400));
+        if flags.text("reboot-sentinel-command").is_some_and(|text| text.contains("needs-restarting")) {
+            values.differ("--reboot-sentinel-command: needs-restarting has the same exit code for an error as for a needed reboot. On Red Hat and its relatives, replace sentinelCommand by `system: redhat`.");
+        }
         values
             .differ("--reboot-sentinel-command: an exit code other than 0 and 1 is an error, and not a no.");
         return Ok(());
