@@ -3,7 +3,9 @@
 #   machine:
 #     features:
 #       kubernetesTalosAPIAccess: {enabled: true, allowedRoles: ["os:operator"], allowedKubernetesNamespaces: [drainplan-jobs]}
-# Then set the tag of the image to your version of Talos. The plan starts at once, and takes the control-plane nodes too.
+# Then set the tag of the image to your version of Talos. The plan starts at once, and takes the control-plane nodes too. On Talos
+# only a label tells it which nodes run etcd, so that it keeps their quorum. A reboot does not update Talos.
+#   kubectl label nodes --selector node-role.kubernetes.io/control-plane node-role.kubernetes.io/etcd=true
 #   kubectl apply -f manifests/samples/jobs/reboot-talos.yaml
 #   kubectl drainplan status reboot-talos
 #
@@ -66,6 +68,9 @@ spec:
     selector:
       matchLabels:
         kubernetes.io/os: linux
+  # Uncomment the next two lines to reboot all nodes each week, and not once.
+  # repeat: EachWindow
+  # windows: [{schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}]
   # Uncomment the next line if you have fewer than three control-plane nodes. The API server is then down during their reboots.
   # pace: {allowControlPlaneOutage: true}
   # One node may fail to drain. A second failed node ends the plan. A failed reboot always stops the plan.
