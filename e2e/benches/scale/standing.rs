@@ -72,11 +72,11 @@ async fn scrape(installation: &Installation, client: &Client, size: Size) -> Res
     let has_all =
         |page: &str| page.lines().filter(|line| line.contains("plan=\"weekly\"")).count() >= size.nodes;
     installation.controller.answers("/metrics", "a need for each node", MAX_START, has_all).await?;
-    let (mut times, mut bytes) = (Vec::new(), 0);
-    for _ in 0..SCRAPES {
+    let (mut times, mut bytes) = ([0; SCRAPES], 0);
+    for time in &mut times {
         let start = Instant::now();
         bytes = installation.controller.get("/metrics").await?.len();
-        times.push(start.elapsed().as_millis());
+        *time = start.elapsed().as_millis();
     }
     times.sort_unstable();
     let megabytes = Usage::of(installation.controller.process()?)?.megabytes;
