@@ -10,10 +10,19 @@ use std::path::{Path, PathBuf};
 /// README.md, and the pages of docs/ and e2e/.
 fn pages() -> BTreeMap<PathBuf, String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let files =
-        ["", "docs", "docs/development", "e2e", "e2e/cases", "e2e/parity", "e2e/released", "e2e/situations"]
-            .into_iter()
-            .flat_map(|folder| fs::read_dir(root.join(folder)).unwrap());
+    let files = [
+        "",
+        "docs",
+        "docs/development",
+        "e2e",
+        "e2e/cases",
+        "e2e/parity",
+        "e2e/released",
+        "e2e/situations",
+        "e2e/systems",
+    ]
+    .into_iter()
+    .flat_map(|folder| fs::read_dir(root.join(folder)).unwrap());
     let files = files.map(|entry| entry.unwrap().path());
     let pages = files.filter(|path| path.extension().is_some_and(|extension| extension == "md"));
     pages.map(|path| (path.clone(), fs::read_to_string(path).unwrap())).collect()
