@@ -18,3 +18,6 @@ from_debian() {
 
 # as_json: prints the objects of stdin, without asking a cluster.
 as_json() { "$(e2e/testbed bin)/kubectl" annotate --local --filename - --output json read=true; }
+
+# fetch_crates: downloads the sources whose licenses go into the image, while the script still has a network.
+fetch_crates() { cargo fetch --quiet --locked --target={x86_64,aarch64}-unknown-linux-musl; }
