@@ -85,10 +85,9 @@ async fn follow_the_printed_steps(cluster: &Cluster) -> Result<()> {
         if command.starts_with("kubectl drainplan status") {
             cluster.sh(&waits(if kured_runs { "==" } else { "!=" })).await?;
             let said = cluster.sh(&format!("{pasted} || echo exit code $?")).await?;
-            ensure!(
-                said.contains("exit code 3") == kured_runs && said.contains("kured") == kured_runs,
-                "{said}"
-            );
+            // The first drain may name a pod of kured that is still terminating.
+            let signs = ["exit code 3", "kured still runs"].map(|text| said.contains(text));
+            ensure!(signs == [kured_runs; 2], "{said}");
             continue;
         }
         if command.starts_with("kubectl delete") {
@@ -229,12 +228,7 @@ pub async fn the_component_checks_its_machine_and_waits_for_locks(cluster: &Clus
 
 /// The pod has hostPID, and /proc shows each user the files and the variables of its own processes.
 pub async fn the_agent_reads_nothing_of_other_pods(cluster: &Cluster) -> Result<()> {
-    cluster
-        .install(&format!(
-            "{COMPONENT} --set reboot.rebootCommand={RESTART} --set reboot.sentinelCommand='exit 1'"
-        ))
-        .await?;
-    are_unready(cluster, &[]).await?;
+    install_without_need(cluster).await?;
     let first = "--selector app.kubernetes.io/name=drainplan --output 'jsonpath={.items[0].spec.nodeName}'";
     let node = cluster.sh(&format!("kubectl get pods --namespace drainplan-system {first}")).await?;
     let script = r#"
@@ -254,14 +248,19 @@ pub async fn the_agent_reads_nothing_of_other_pods(cluster: &Cluster) -> Result<
     Ok(())
 }
 
-/// Installs drainplan, and applies the plan that reboots each node once.
-async fn apply_sample(cluster: &Cluster) -> Result<PlanRun> {
+/// Installs drainplan with a reboot component whose machines need no reboot.
+async fn install_without_need(cluster: &Cluster) -> Result<()> {
     cluster
         .install(&format!(
             "{COMPONENT} --set reboot.rebootCommand={RESTART} --set reboot.sentinelCommand='exit 1'"
         ))
         .await?;
-    are_unready(cluster, &[]).await?;
+    are_unready(cluster, &[]).await
+}
+
+/// Installs drainplan, and applies the plan that reboots each node once.
+async fn apply_sample(cluster: &Cluster) -> Result<PlanRun> {
+    install_without_need(cluster).await?;
     let plan = PlanRun::watch(cluster.client.clone(), "reboot").await?;
     cluster.sh("kubectl apply -f manifests/samples/reboot.yaml").await?;
     Ok(plan)
