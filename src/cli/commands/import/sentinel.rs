@@ -28,6 +28,11 @@ pub fn file(flags: &Flags) -> &str {
 fn sentinel(kured: &Kured, flags: &Flags, values: &mut Values) -> Result<()> {
     let period = flags.seconds("period")?.unwrap_or(3600);
     let file = file(flags);
+    if flags.text("reboot-sentinel-command").is_some_and(is_bare_needs_restarting) {
+        values.set("reboot.system", "redhat");
+        values.differ("--reboot-sentinel-command: needs-restarting exits with 0 if no reboot is needed, so kured has rebooted the wrong nodes. `system: redhat` takes its place.");
+        return Ok(());
+    }
     if let Some(command) = command(flags, "reboot-sentinel-command", "reboot.sentinelCommand", values)? {
         values.set("reboot.sentinelCommand", command);
         values.set("reboot.sentinelIntervalSeconds", period.min(86_400));
@@ -53,6 +58,13 @@ fn sentinel(kured: &Kured, flags: &Flags, values: &mut Values) -> Result<()> {
     }
     values.set("reboot.sentinelFile", file);
     Ok(())
+}
+
+/// Whether a command is `needs-restarting -r`, with nothing that inverts its exit code. The chart refuses that.
+fn is_bare_needs_restarting(command: &str) -> bool {
+    let words = shlex::split(command).unwrap_or_default();
+    let words: Vec<&str> = words.iter().filter_map(|word| word.rsplit('/').next()).collect();
+    matches!(words.strip_prefix(&["dnf"]).unwrap_or(&words), ["needs-restarting", "-r" | "--reboothint"])
 }
 
 /// Says what creates the sentinel, unless only the operating system does. Such a writer often came in one package with kured.

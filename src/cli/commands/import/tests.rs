@@ -239,6 +239,8 @@ fn flags_become_values() {
             "sentinelCommand",
             json!("sh -c '! x $(date) $$'"),
         ),
+        (&["--reboot-sentinel-command=/usr/bin/needs-restarting -r"], "system", json!("redhat")),
+        (&["--reboot-sentinel-command=dnf needs-restarting --reboothint"], "sentinelCommand", json!(null)),
         (&["--reboot-sentinel-command=true", "--period=1h5m0s"], "sentinelIntervalSeconds", json!(3900)),
         (&["--reboot-command=echo a; b"], "rebootCommand", json!("echo 'a;' b")),
         (&["--reboot-method=signal"], "privileged", json!(false)),
