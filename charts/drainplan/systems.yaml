@@ -11,7 +11,12 @@ microos:
   fileWithoutPrivileges: /run/reboot-required
 
 suse:
-  sentinelFile: /run/reboot-needed
+  fileWithoutPrivileges: /run/reboot-needed
+  # A machine of another system would look up to date.
+  sentinelCommand: |
+    if [ -e /run/reboot-needed ]; then exit 0; fi
+    if ! command -v zypper >/dev/null; then echo "only zypper creates /run/reboot-needed, and it is missing: correct reboot.system"; exit 2; fi
+    exit 1
 
 redhat:
   # Each run takes about 0.6 s of CPU time and 57 MiB of memory.

@@ -57,11 +57,11 @@
 {{- fail "reboot.sentinelCommand must exit with 0 if a reboot is needed, and needs-restarting does the opposite: remove it, and set reboot.system=redhat" }}
 {{- else if not (or $reboot.sentinelCommand $reboot.sentinelFile) }}
 {{- if dig "privileged" true $reboot }}
-{{- $_ := merge $reboot (pick $system "sentinelCommand" "sentinelFile") }}
+{{- $_ := merge $reboot (pick $system "sentinelCommand") }}
 {{- else if and $system.sentinelCommand (not $system.fileWithoutPrivileges) }}
 {{- fail (printf "reboot.system=%s asks the machine with a command, so set reboot.privileged=true, or your own reboot.sentinelFile" $reboot.system) }}
 {{- else }}
-{{- $_ := set $reboot "sentinelFile" ($system.fileWithoutPrivileges | default $system.sentinelFile) }}
+{{- $_ := set $reboot "sentinelFile" $system.fileWithoutPrivileges }}
 {{- end }}
 {{- end }}
 {{- if $reboot.sentinelCommand }}
