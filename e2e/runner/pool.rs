@@ -26,7 +26,7 @@ impl Seat {
         self.installation_with(&[]).await
     }
 
-    /// The same with options of `e2e/testbed up`, which only a test with a control plane of its own may have.
+    /// Returns the installation on a control plane with these options of `e2e/testbed up`. Only a test with a control plane of its own may have options.
     pub async fn installation_with(&self, options: &[&str]) -> Result<Arc<Installation>> {
         let plane = self.plane.get_or_try_init(|| async {
             let program = match std::env::var_os("E2E_CONTROLLER") {

@@ -15,6 +15,13 @@ unpack_packages() {
     rm -r "$dir/apt"
 }
 
+# install_debian DIR ROOT PACKAGE…: installs Debian 12 into ROOT. DIR has the packages mmdebstrap and debian-archive-keyring.
+install_debian() {
+    say "installing Debian 12 into $2"
+    unshare --mount "$1/root/usr/bin/mmdebstrap" --quiet --mode=root --variant=apt --dpkgopt=force-unsafe-io \
+        --keyring="$1/root/usr/share/keyrings" --include="${*:3}" bookworm "$2" http://deb.debian.org/debian
+}
+
 # find_program DIR NAME
 find_program() {
     find "$1/root" -xtype f -perm -u+x -name "$2" -not -path '*/share/*' -not -path '*/init.d/*' -print -quit | grep . || die "the packages have no program $2"

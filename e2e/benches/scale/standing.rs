@@ -58,14 +58,13 @@ pub async fn measure(installation: &Installation, client: &Client, size: Size) -
 async fn scrape(installation: &Installation, client: &Client, size: Size) -> Result<()> {
     let label = |value: Option<&str>| json!({"metadata": {"labels": {names::REBOOT_REQUIRED: value}}});
     patch_all_nodes(client, size, label(Some("true"))).await?;
-    let opens = Timestamp::now().checked_add(SignedDuration::from_hours(12))?;
     let spec = json!({
         "nodes": {
             "selector": {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "Exists"}]},
             "when": [{"label": names::REBOOT_REQUIRED}],
         },
         "repeat": "WhenNeeded",
-        "windows": [{"schedule": opens.strftime("0 %-H * * *").to_string(), "duration": "1h", "timeZone": "UTC"}],
+        "windows": [super::closed_window()?],
         "afterDrain": {"waitFor": "Reboot"},
     });
     let plan = PlanRun::create(installation.client(), "weekly", spec).await?;

@@ -36,9 +36,7 @@ install_programs() {
     done
     busybox_image "$PROGRAMS"
 
-    say "installing Debian 12 into $PROGRAMS/guest"
-    unshare --mount "$PROGRAMS/root/usr/bin/mmdebstrap" --quiet --mode=root --variant=apt --dpkgopt=force-unsafe-io \
-        --keyring="$PROGRAMS/root/usr/share/keyrings" --include="${SYSTEM[*]}" bookworm "$PROGRAMS/guest" http://deb.debian.org/debian
+    install_debian "$PROGRAMS" "$PROGRAMS/guest" "${SYSTEM[@]}"
     install "$kubernetes/kubelet" "$PROGRAMS/guest/usr/local/bin"
     touch "$PROGRAMS/.complete"
 }
