@@ -14,7 +14,8 @@ use crate::cli::steps::new_plan::{manifest, selected, send};
 use crate::cli::terminal::output::{Outcome, say, warn};
 
 pub async fn run(global: &Global, arguments: &Create) -> anyhow::Result<Outcome> {
-    let mut spec = arguments.spec.to_spec(None)?;
+    let spec = arguments.spec.to_spec(None)?;
+    // A mistake in the flags needs no cluster to be told.
     let mut plan = manifest(&arguments.name, &spec)?;
     let live = match arguments.dry_run {
         DryRun::Client => None,
@@ -22,8 +23,9 @@ pub async fn run(global: &Global, arguments: &Create) -> anyhow::Result<Outcome>
     };
     if let Some(live) = &live {
         say(global.output, &live.context_line());
-        node_names::complete_in(live, &mut spec).await?;
-        plan = manifest(&arguments.name, &spec)?;
+        if let Some(spec) = plan.get_mut("spec") {
+            node_names::complete_in(live, spec).await?;
+        }
         warn_of_typos(live, &serde_json::from_value(plan.clone())?).await;
     }
     let exists = format!(

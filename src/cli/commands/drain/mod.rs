@@ -204,16 +204,22 @@ async fn select(live: &Live, arguments: &Drain) -> anyhow::Result<Vec<String>> {
         let found = found.with_context(|| format!("cannot list the nodes with the labels {selector}"))?;
         return Ok(found.items.iter().map(ResourceExt::name_any).collect());
     }
+    let mut unknown = Vec::new();
+    for name in &arguments.nodes {
+        if !exists(&api, name).await? {
+            unknown.push(name.clone());
+        }
+    }
+    // Only a short name is worth a list of all nodes.
+    let completed =
+        if unknown.is_empty() { Vec::new() } else { node_names::complete(live, &unknown).await? };
     let mut nodes: Vec<String> = Vec::new();
     for name in &arguments.nodes {
-        let mut name = name.clone();
-        if !exists(&api, &name).await? {
-            let whole = node_names::complete(live, std::slice::from_ref(&name)).await?.concat();
-            ensure!(whole != name, "there is no node {name}; kubectl get nodes lists the nodes");
-            name = whole;
-        }
-        if !nodes.contains(&name) {
-            nodes.push(name);
+        let whole = unknown.iter().zip(&completed).find(|(short, _)| *short == name).map(|(_, whole)| whole);
+        ensure!(whole != Some(name), "there is no node {name}; kubectl get nodes lists the nodes");
+        let name = whole.unwrap_or(name);
+        if !nodes.contains(name) {
+            nodes.push(name.clone());
         }
     }
     Ok(nodes)
