@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use crate::api::words::{count, number, plural, span};
+use crate::api::words::{count, number, span};
 use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase, Problem, WaitFor, Wording, condition};
 use crate::planner::Calendar;
 
@@ -91,9 +91,7 @@ pub fn facts(
     if let Some(last) = status.ended_run().filter(|_| !is_troubled && result(status).is_some()) {
         facts.push(format!("ended at {}", wording.time(last.finished_at.0)));
     } else if let Some(needs) = status.needs.as_ref().filter(|_| !is_in_run) {
-        let needed = usize::try_from(needs.needed).unwrap_or(0);
-        facts.push(format!("{} {} the plan", count(needed, "node"), plural(needed, "needs", "need")));
-        facts.extend((needs.kept_out > 0).then(|| format!("{} kept cordoned", needs.kept_out)));
+        facts.extend(needs.counts());
     } else if status.ended_run().is_none() {
         facts.extend(status.node_counts.as_ref().filter(|counts| counts.total > 0).map(ToString::to_string));
     }

@@ -6,16 +6,11 @@ use crate::api::words::count;
 use crate::api::{DrainPlan, ImpactKind, Message, Problem, Remedy};
 use crate::planner::remedies;
 
-/// Whether a problem is a part of the impact.
-pub fn is_impact(problem: &Problem) -> bool {
-    ImpactKind::parse(&problem.reason).is_some()
-}
-
 /// Replaces the impact by its two worst kinds, and the command that shows all of it.
 pub fn in_one_line(plan: &DrainPlan, problems: Vec<Problem>) -> Vec<Problem> {
     // An earlier controller has not stored the objects.
     let (impact, mut others): (Vec<_>, Vec<_>) =
-        problems.into_iter().partition(|it| is_impact(it) && !it.objects.is_empty());
+        problems.into_iter().partition(|it| it.is_impact() && !it.objects.is_empty());
     let Some(worst) = impact.first() else { return others };
     let kinds: Vec<String> = impact.chunk_by(|a, b| a.reason == b.reason).filter_map(phrase).collect();
     let text = match kinds.as_slice() {

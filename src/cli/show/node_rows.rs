@@ -47,7 +47,15 @@ pub fn table(
         let example =
             nodes.iter().find(|node| !is_notable(node) && !node.is_up_to_date()).map(|node| &node.name);
         let example = example.filter(|_| !nodes.iter().any(|node| is_notable(node)));
-        nodes.retain(|node| is_notable(node) || Some(&node.name) == example);
+        // A row shows how the run has left its node, which would contradict a node that is healthy by now.
+        let has_healed = |node: &NodeStatus| {
+            node.update.as_ref().is_some_and(|it| it.done_at.is_some())
+                && status.stopped_by.iter().any(|it| it.name == node.name && it.problem.is_none())
+        };
+        nodes.retain(|node| (is_notable(node) && !has_healed(node)) || Some(&node.name) == example);
+        if nodes.is_empty() {
+            return Vec::new();
+        }
     }
     nodes.truncate(if total < room { room - 1 } else { room - 2 });
     nodes.sort_by_key(|node| (node.started_at.is_none(), &node.started_at, &node.name));
@@ -65,7 +73,7 @@ pub fn table(
     let more = total.saturating_sub(nodes.len());
     if more > 0 && spec.is_some() {
         let which = match pending {
-            0 if counts.done == counts.total => ", all done".to_owned(),
+            0 if counts.done == counts.total => ", also done".to_owned(),
             0 => String::new(),
             _ if pending == more => ", not started".to_owned(),
             _ => format!(", {pending} of them not started"),

@@ -90,6 +90,18 @@ impl NeedState {
 }
 
 impl Needs {
+    /// Counts the nodes that are kept cordoned, and the others that need the plan.
+    #[must_use]
+    pub fn counts(&self) -> Vec<String> {
+        let needed = usize::try_from(self.needed).unwrap_or(0);
+        let need = plural(needed, "needs", "need");
+        if self.kept_out == 0 {
+            return vec![format!("{} {need} the plan", count(needed, "node"))];
+        }
+        let others = (needed > 0).then(|| format!("{needed} more {need} the plan"));
+        std::iter::once(format!("{} kept cordoned", count(self.kept_out, "node"))).chain(others).collect()
+    }
+
     /// Returns the entry of a node.
     #[must_use]
     pub fn node(&self, name: &str) -> Option<&NodeNeed> {

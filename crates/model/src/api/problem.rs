@@ -9,6 +9,7 @@ use super::lenient;
 use super::maintenance_status::PlanWarning;
 use super::message::Message;
 use super::problem_reasons::ProblemReason;
+use super::reasons::ImpactKind;
 use super::visible::visible_line;
 use super::words::{number, shorten};
 
@@ -106,6 +107,12 @@ impl Problem {
     #[must_use]
     pub fn titled(self, summary: String) -> Self {
         Self { summary, ..self }
+    }
+
+    /// Whether the problem is a part of the impact.
+    #[must_use]
+    pub fn is_impact(&self) -> bool {
+        ImpactKind::parse(&self.reason).is_some()
     }
 
     #[must_use]

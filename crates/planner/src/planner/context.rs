@@ -21,7 +21,7 @@ use super::decision::mode::Mode;
 use super::needs::selection::Selections;
 use super::stored::plan_state::{KnownPlan, NodeState};
 use super::stored::reader::Unreadable;
-use super::stored::record::{Failure, NodeRecord};
+use super::stored::record::{Failure, FailureKind, NodeRecord};
 use crate::api::{DrainPlan, DrainPlanSpec, Message, after};
 use crate::cluster::{BudgetKey, Cluster, Node, Pod, Text};
 use crate::explain::{Clock, Explainer};
@@ -288,6 +288,13 @@ impl<'a> Context<'a> {
     pub fn came_back_late(&self, name: &str) -> bool {
         let known = self.cache.records.all.get(name).zip(self.cluster.node(name));
         known.is_some_and(|(record, node)| record.came_back_late(node))
+    }
+
+    /// Whether a node has failed with an update, and runs its earlier version again.
+    pub fn has_lost_update(&self, name: &str) -> bool {
+        let known = self.cache.records.all.get(name).zip(self.cluster.node(name));
+        known.is_some_and(|(record, node)| record.is_rolled_back(node) && !record.came_back_late(node))
+            && self.found.failures.get(name).is_some_and(|it| it.kind == Some(FailureKind::Undone))
     }
 
     /// Asks for a decision at an instant, if that is in the future.

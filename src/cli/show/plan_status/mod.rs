@@ -8,7 +8,6 @@ use serde::Serialize;
 
 use super::frame::Subject;
 use super::headline;
-use super::impact::is_impact;
 use super::plan_problems::is_blocked;
 use super::problems::text_of;
 use crate::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem};
@@ -46,23 +45,28 @@ pub fn text(plan: &DrainPlan, doubt: Option<&Message>, layout: &Layout) -> Strin
     let pen = &subject.pen(layout);
     let mut lines = subject.draw(pen);
     let shows_all = layout.height.is_none();
+    // Beside an error, nothing else asks for attention.
+    let is_calm = !status.problems().iter().any(Problem::is_trouble) && !is_blocked(plan);
+    let is_running = status.phase == Some(PlanPhase::Running);
+    let is_at_rest = !is_running
+        && (status.needs.as_ref().is_some_and(|needs| needs.needed == 0)
+            || headline::result(status).is_some());
     let mut parts = Vec::new();
     if shows_all {
-        let impact: Vec<Problem> = status.problems().iter().filter(|it| is_impact(it)).cloned().collect();
-        parts.extend([pen.all(&impact), tables::checks(pen, plan, status), tables::jobs(pen, status)]);
-        parts.extend([tables::needs(pen, status), history::runs(pen, status)]);
-        parts.extend([history::nodes(pen, status), tables::waiting(pen, status)]);
-    } else if status.problems().iter().any(Problem::is_trouble) || is_blocked(plan) {
-        // Beside an error, nothing else asks for attention.
-    } else if status.phase == Some(PlanPhase::Running) {
+        let impact: Vec<Problem> = status.problems().iter().filter(|it| it.is_impact()).cloned().collect();
+        parts.push(pen.all(&impact));
+    }
+    if shows_all || (is_calm && !is_at_rest) {
         parts.extend([tables::checks(pen, plan, status), tables::jobs(pen, status)]);
-    } else if status.needs.as_ref().is_some_and(|needs| needs.needed == 0)
-        || headline::result(status).is_some()
-    {
+    }
+    if shows_all || (is_calm && !is_running) {
         parts.push(tables::needs(pen, status));
-    } else {
-        parts.extend([tables::checks(pen, plan, status), tables::jobs(pen, status)]);
-        parts.extend([tables::needs(pen, status), history::runs(pen, status)]);
+    }
+    if shows_all || (is_calm && !is_running && !is_at_rest) {
+        parts.push(history::runs(pen, status));
+    }
+    if shows_all {
+        parts.extend([history::nodes(pen, status), tables::waiting(pen, status)]);
     }
     for part in parts.iter().filter(|part| !part.is_empty()) {
         let part: Vec<String> = std::iter::once("").chain(part.lines()).map(str::to_owned).collect();

@@ -74,7 +74,7 @@ impl ChatMessage {
             Self::new(title, &notice.problems, &wording, &Command::drainplan(["status", &name, "--all"]));
         if notice.problems.first().is_some_and(|worst| worst.is_error() && !worst.foreseen) {
             let state = match (&status.needs, status.run_has_ended()) {
-                (Some(needs), true) => Some(format!("the plan is needed by {}", count(needs.needed, "node"))),
+                (Some(needs), true) => Some(needs.counts().join(", ")),
                 _ => status.node_counts.as_ref().map(ToString::to_string),
             };
             let at = message.lines.len().min(1);

@@ -184,7 +184,10 @@ pub fn stalling(draft: &PlanDraft<'_>, ctx: &Context<'_>, failed: StoppingNode) 
         message.remedies = if is_settled && ctx.came_back_late(&failed.name) {
             remedies::accept_late_node(draft.name())
         } else {
-            remedies::end_stop(draft.name(), author, &failed, was_undone)
+            // Accepting such a node would hand the update to the others, so the retry comes first.
+            let needs_only_retry =
+                ctx.has_lost_update(&failed.name) || (was_undone && failed.problem.is_none());
+            remedies::end_stop(draft.name(), author, &failed, needs_only_retry)
         };
     }
     let stop = waiting(&failed.name, Ends::ByChange, message);

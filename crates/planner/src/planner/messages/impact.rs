@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::words::{count, list};
-use crate::api::{ImpactKind, Message, Problem, Reason, Remedy};
+use crate::api::{Command, ImpactKind, Message, Problem, Reason, Remedy};
 
 /// Why a workload has no Ready pod for a while. The certain causes come first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,16 +75,20 @@ pub fn workloads_down(outages: &BTreeMap<String, Outage>) -> Vec<Problem> {
 }
 
 /// A run has evicted the running pods of these workloads. A status remembers only the first ones.
-pub fn work_cut_off(workloads: &[String]) -> String {
+pub fn work_cut_off(workloads: &[String]) -> Message {
     let at_least = if workloads.len() < Problem::MAX_OBJECTS { "" } else { "at least " };
-    format!("the run has cut off the work of {at_least}{}", list(workloads))
+    let text = Message::from(format!("the run has cut off the work of {at_least}{}", list(workloads)));
+    text.with(Remedy::other("check that such work was repeated; the action AwaitCompletion lets it finish"))
 }
 
 /// All replicas of these workloads are on one node, if there are any.
-pub fn replicas_share_node(workloads: &[String]) -> Option<Message> {
+pub fn replicas_share_node(workloads: &[String], restart: Option<Command>) -> Option<Message> {
     workloads.first()?;
     let text = Message::from(format!("all replicas of {} now share one node", list(workloads)));
-    Some(text.with(Remedy::other("give such pods topologySpreadConstraints, or restart them")))
+    Some(text.with(match restart {
+        Some(restart) => Remedy::run("give them topologySpreadConstraints, or spread them once", restart),
+        None => Remedy::other("give them topologySpreadConstraints"),
+    }))
 }
 
 pub fn work_lost(workloads: Vec<String>) -> Problem {

@@ -185,7 +185,7 @@ pub fn awaiting_answers() -> String {
 /// Other nodes come first.
 pub fn awaiting_slot(limit: usize) -> String {
     format!(
-        "waits for its turn: {} {} drained at a time (pace.maxConcurrentNodes)",
+        "not started yet, because {} {} drained at a time (pace.maxConcurrentNodes)",
         count(limit, "node"),
         plural(limit, "is", "are")
     )

@@ -89,8 +89,7 @@ pub fn stop_for_failure(
     lack: Option<&Message>,
 ) -> (String, Message) {
     let StoppingNode { name, cause, outlook, .. } = node;
-    let on = update.map(|update| format!(" on {update}")).unwrap_or_default();
-    let summary = format!("{name} failed its maintenance{on}");
+    let summary = failed_with(name, update);
     match (&node.retried_by, lack, &node.recovers_at) {
         (Some(retry), ..) => (summary, compose!("plan {retry} works on the node again")),
         (None, Some(lack), _) => (summary, compose!("{}. The node is cordoned. {outlook}", lack)),
@@ -111,7 +110,32 @@ pub fn stop_for_failure(
     }
 }
 
-/// Returns the summary and the text about a node that is back on its earlier version.
+fn failed_with(node: &str, update: Option<&str>) -> String {
+    let on = update.map(|update| format!(" on {update}")).unwrap_or_default();
+    format!("{node} failed its maintenance{on}")
+}
+
+/// Returns the summary and the text about a node that is back on its earlier version, and was not retried yet.
+pub fn stop_before_retry(
+    node: &StoppingNode,
+    update: Option<&str>,
+    lack: Option<&Message>,
+) -> (String, Message) {
+    let health =
+        lack.map_or_else(|| "It is healthy now".into(), |lack| compose!("It is not healthy yet: {}", lack));
+    (
+        failed_with(&node.name, update),
+        compose!(
+            "the node failed at {} with this cause: {}. It is back on its earlier version, and still cordoned. {}. No other node \
+             starts, because it might get the same update",
+            node.failed_at.0,
+            node.cause,
+            health
+        ),
+    )
+}
+
+/// Returns the summary and the text about a node that is in service again with its earlier version.
 pub fn stop_after_rollback(node: &StoppingNode, update: Option<&str>) -> (String, Message) {
     let StoppingNode { name, cause, .. } = node;
     (
@@ -128,7 +152,7 @@ pub fn stop_after_late_return(node: &StoppingNode) -> (String, Message) {
     (
         format!("{} came back late, with the same kernel", node.name),
         compose!(
-            "it failed at {}, with this cause: {}. A new kernel may have failed to boot, so the plan waits for you",
+            "it failed at {}, with this cause: {}. A new kernel may have failed to boot, so no other node starts until you act",
             node.failed_at.0,
             node.cause
         ),

@@ -155,7 +155,7 @@ pub fn end_stop(
     stopped: &str,
     author: Option<&DrainPlan>,
     node: &StoppingNode,
-    was_undone: bool,
+    needs_only_retry: bool,
 ) -> Vec<Remedy> {
     if let Some(retry) = &node.retried_by {
         return vec![look_at_plan(retry)];
@@ -179,8 +179,8 @@ pub fn end_stop(
                 retry(plan),
             )]
         }
-        (_, Some(plan)) if is_healthy && was_undone => {
-            vec![Remedy::run("to return the node to service", retry(plan))]
+        (_, Some(plan)) if needs_only_retry => {
+            vec![Remedy::run("to return only this node to service", retry(plan))]
         }
         (_, Some(plan)) => vec![
             Remedy::run("correct the cause, and then retry the node", retry(plan)),

@@ -12,8 +12,9 @@ use crate::planner::stored::record::{Failure, FailureKind, LastFailure, Versions
 pub const BOOTED_AGAIN: &str = "the machine was unhealthy and booted again, and no plan had asked for that";
 pub const WENT_BACK: &str = "the machine went back to its earlier version, and no plan had asked for that";
 /// The outlook of a machine that may have been started with its old kernel by hand.
-pub const CAME_BACK_LATE: &str = "The node came back late, with the same kernel. A new one may have failed to boot, so the plan waits for you.";
-pub const SECOND_IN_A_ROW: &str = "This is the second failure in a row, so the plan waits for you.";
+pub const CAME_BACK_LATE: &str = "The node came back late, with the same kernel. A new one may have failed to boot, so no other node starts until you act.";
+pub const SECOND_IN_A_ROW: &str =
+    "This is the second failure in a row, so no other node starts until you act.";
 
 /// A machine has booted after its plan had given up the request.
 pub const BOOT_IS_CHECKED: &str =
@@ -68,12 +69,12 @@ pub fn outlook(failure: &Failure, end: StopEnd, may_end: bool) -> &'static str {
             "The failure ends by itself when the node has been healthy for ten minutes."
         }
         _ if may_end => {
-            "The plan has not seen the work done. Unless the node still comes back with a new kernel or kubelet, the plan waits for you."
+            "The plan has not seen the work done. Unless the node still comes back with a new kernel or kubelet, no other node starts until you act."
         }
-        Some(FailureKind::Job) => "A Job has not succeeded, so the plan waits for you.",
+        Some(FailureKind::Job) => "A Job has not succeeded, so no other node starts until you act.",
         Some(FailureKind::Repeated) => SECOND_IN_A_ROW,
         Some(FailureKind::Undone) => {
-            "Somebody may have undone the update on this node, so the plan waits for you."
+            "Somebody may have undone the update on this node, so no other node starts until you act."
         }
         Some(FailureKind::RolledBack) => {
             "The node is back on its earlier version, but the other nodes may still get the update."

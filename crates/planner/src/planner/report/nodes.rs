@@ -215,9 +215,12 @@ impl<'a> Audit<'a> {
     fn failure_of(&self, node: &Node, record: &NodeRecord) -> Option<Blocker> {
         let failure = record.failure.as_ref().filter(|failure| !failure.retried)?;
         if let Some((status, problem)) = self.told(node, StallReason::NodeNotBack.as_str()) {
-            let recovers =
-                status.stopped_by.iter().any(|it| *it.name == *node.name && it.recovers_at.is_some());
-            return Some(Blocker::of(if recovers { "Recovering" } else { "NeedsRepair" }, problem.clone()));
+            let reason = match status.stopped_by.iter().find(|it| *it.name == *node.name) {
+                Some(stop) if stop.recovers_at.is_some() => "Recovering",
+                Some(stop) if stop.problem.is_none() && failure.work_done => "WaitsForYou",
+                _ => "NeedsRepair",
+            };
+            return Some(Blocker::of(reason, problem.clone()));
         }
         let author =
             self.all.into_iter().flatten().find(|plan| plan.metadata.name.as_ref() == Some(&failure.plan));

@@ -1,6 +1,6 @@
 //! The messages of conditions: some numbers, and then the problems of the status.
 
-use crate::api::{DrainPlanStatus, ImpactKind, NodeReason, Problem};
+use crate::api::{DrainPlanStatus, NodeReason, Problem};
 use crate::cluster::Text;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;
@@ -33,7 +33,7 @@ pub fn of_present(status: &DrainPlanStatus) -> String {
 }
 
 fn present(status: &DrainPlanStatus) -> impl Iterator<Item = &Problem> {
-    status.problems().iter().filter(|it| !it.foreseen && ImpactKind::parse(&it.reason).is_none())
+    status.problems().iter().filter(|it| !it.foreseen && !it.is_impact())
 }
 
 /// Says what a preflight has found.

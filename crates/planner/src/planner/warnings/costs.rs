@@ -1,8 +1,8 @@
 //! What a run has cost although it may have succeeded. These problems are no warnings, so they cause no Event.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::{Problem, ProblemReason};
+use crate::api::{Command, Problem, ProblemReason};
 use crate::cluster::{Cluster, Pod, RestartPolicy};
 use crate::planner::context::Context;
 use crate::planner::messages;
@@ -38,18 +38,25 @@ pub fn shared_nodes<'n>(
     if !ctx.mode.mentions_spec || ctx.cluster.node_count() < 2 {
         return None;
     }
-    let mut workloads = BTreeSet::new();
+    let mut workloads = BTreeMap::new();
     let mut shared = BTreeSet::new();
     for node in nodes {
         let new = ctx.cluster.pods_on(node).filter(|pod| pod.created.is_some_and(|at| run.contains(&at)));
         for pod in new.filter(|pod| has_all_replicas_beside_it(ctx.cluster, pod)) {
-            workloads.insert(workload_name(ctx.cluster, pod));
+            workloads.insert(workload_name(ctx.cluster, pod), restart(ctx.cluster, pod));
             shared.insert(node);
         }
     }
-    let workloads = Vec::from_iter(workloads);
-    let message = messages::impact::replicas_share_node(&workloads)?;
+    let (workloads, restarts): (Vec<_>, Vec<_>) = workloads.into_iter().unzip();
+    let message = messages::impact::replicas_share_node(&workloads, restarts.into_iter().flatten().next())?;
     Some(Problem::warning(ProblemReason::ReplicasShareNode, message).on(shared).about(workloads))
+}
+
+/// Returns the command that replaces the pods of a workload one by one.
+fn restart(cluster: &Cluster, pod: &Pod) -> Option<Command> {
+    let owner = cluster.workload_of(pod).filter(|it| matches!(&*it.kind, "Deployment" | "StatefulSet"))?;
+    let kind = owner.kind.to_lowercase();
+    Some(Command::kubectl(["rollout", "restart", &format!("{kind}/{}", owner.name), "-n", &pod.namespace]))
 }
 
 fn has_all_replicas_beside_it(cluster: &Cluster, pod: &Pod) -> bool {

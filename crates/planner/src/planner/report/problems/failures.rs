@@ -36,6 +36,9 @@ fn of_stop(draft: &PlanDraft<'_>, ctx: &Context<'_>, stop: &Stop, failed: &Stopp
         Some(StopEnd::Acceptance) if !ctx.came_back_late(name) => {
             messages::stop_after_rollback(failed, update.as_deref())
         }
+        Some(StopEnd::Retry) if failed.retried_by.is_none() && ctx.has_lost_update(name) => {
+            messages::stop_before_retry(failed, update.as_deref(), lack.as_ref())
+        }
         _ => messages::stop_for_failure(failed, update.as_deref(), lack.as_ref()),
     };
     let by_job = draft.state.nodes.get(name).filter(|state| state.ended_by(NodeReason::MaintenanceJobFailed));
