@@ -1,5 +1,5 @@
 # This plan keeps the kubelet of every worker at one version, also on nodes that join later. It is for kubeadm clusters on Debian and
-# Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/windows.md#standing-plans. Upgrade the control plane first.
+# Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/standing-plans.md. Upgrade the control plane first.
 #   kubectl apply -f manifests/samples/jobs/kubelet-version.yaml
 #   kubectl drainplan status kubelet-version
 # The plan never ends. It starts at once on the nodes that have the label pool=workers and an older kubelet. For the next version,
