@@ -188,17 +188,11 @@ async fn measure(size: Size, churn_minutes: usize, only: &[String], program: &Pa
     Ok(())
 }
 
-/// Returns a window that does not open during the benchmark.
-fn closed_window() -> Result<serde_json::Value> {
-    let opens = Timestamp::now().checked_add(Duration::from_hours(12))?;
-    Ok(json!({"schedule": opens.strftime("0 %-H * * *").to_string(), "duration": "1h", "timeZone": "UTC"}))
-}
-
 /// Updates pods while a plan waits for its window. Prints what that costs.
 async fn wait_for_window(installation: &Installation, client: &Client, size: Size) -> Result<()> {
     let spec = json!({
         "nodes": {"names": [node_name(0)]},
-        "windows": [closed_window()?],
+        "windows": [times::closed_window()?],
         "afterDrain": {"then": "Uncordon"},
     });
     let plan = PlanRun::create(installation.client(), "later", spec).await?;

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use super::churn;
 use super::process::{self, Usage};
 use super::size::Size;
-use super::times::{MAX_START, UPDATING};
+use super::times::{MAX_START, UPDATING, closed_window};
 
 const SCRAPES: usize = 21;
 
@@ -64,7 +64,7 @@ async fn scrape(installation: &Installation, client: &Client, size: Size) -> Res
             "when": [{"label": names::REBOOT_REQUIRED}],
         },
         "repeat": "WhenNeeded",
-        "windows": [super::closed_window()?],
+        "windows": [closed_window()?],
         "afterDrain": {"waitFor": "Reboot"},
     });
     let plan = PlanRun::create(installation.client(), "weekly", spec).await?;
