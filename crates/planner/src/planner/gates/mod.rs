@@ -24,6 +24,7 @@ pub mod shared_checks;
 pub mod signal;
 pub mod slots;
 pub mod soak;
+pub mod spare_room;
 pub mod stops;
 pub mod unavailable;
 pub mod unmodelled_pods;
@@ -39,7 +40,7 @@ use crate::planner::draft::hold::{Ends, Hold, Moment};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::order::precedence::Precedence;
 
-/// A gate: its name in `docs/how-a-plan-works.md`, when it is asked, and how.
+/// A gate: its name in `docs/gates.md`, when it is asked, and how.
 pub struct Gate(
     #[allow(dead_code, reason = "a test compares the names with the manual")] pub &'static str,
     &'static [Moment],
