@@ -9,7 +9,7 @@ use super::outcome::{EvictionAnswer, Failure};
 use super::random::Random;
 use super::tasks::{doubled, jittered};
 use crate::api::{Reason, after};
-use crate::cluster::{Cluster, Text, WireObject};
+use crate::cluster::{BudgetKey, Cluster, Text, WireObject};
 use crate::explain::reason_of_answer;
 use crate::memory::{Memory, Refusal, Repeat};
 use crate::planner::Evict;
@@ -33,35 +33,13 @@ pub fn record(
     status: &Status,
     now: Timestamp,
 ) {
-    let earlier = memory.evictions.refusal(&evict.uid).filter(|earlier| earlier.code == status.code);
-    let times = earlier.map_or(1, |refusal| refusal.times.saturating_add(1));
-    if status.code == 403 && !causes(status).any(|cause| !cause.is_empty()) {
+    // RBAC names no cause.
+    if status.code == 403 && causes(status).all(str::is_empty) {
         memory.permissions.forget_granted(&evict.pod.namespace);
     }
-    // The budget has refused a request that was meant for the operator of the pod.
-    let signals_operator = evict.signals_operator && causes(status).any(|cause| cause == "DisruptionBudget");
-    let is_denied = reason(status) == Reason::AdmissionDenied;
-    let repeat = if signals_operator || (is_denied && evict.signals_operator) {
-        Repeat::Seldom
-    } else if is_denied && status.code == 429 {
-        Repeat::WhenPodIsReady
-    } else {
-        Repeat::Later
-    };
-    // A changed budget does not change the answer of a webhook or an operator.
-    let pod = cluster.pod(&evict.pod).filter(|_| !is_denied && !signals_operator);
-    let budgets: Vec<_> =
-        pod.into_iter().flat_map(|pod| cluster.budgets_of(pod)).map(|budget| budget.key()).collect();
-    let is_unknown = budgets.is_empty() && causes(status).any(|cause| cause == "DisruptionBudget");
-    let (first, longest) = match repeat {
-        Repeat::Seldom => (FIRST_WAIT_OPERATOR, LONGEST_WAIT_OPERATOR),
-        Repeat::Later if !is_unknown => (FIRST_WAIT, LONGEST_WAIT),
-        Repeat::Later | Repeat::WhenPodIsReady => (FIRST_WAIT, LONGEST_WAIT_UNKNOWN),
-    };
-    let retry_after = status.details.as_ref().map_or(0, |details| details.retry_after_seconds);
-    let backoff = jittered(doubled(first, times, longest), random);
-    let wait = backoff.max(Duration::from_secs(u64::from(retry_after)).min(longest.max(LONGEST_WAIT)));
-    let wait = SignedDuration::try_from(wait).unwrap_or(SignedDuration::ZERO);
+    let earlier = memory.evictions.refusal(&evict.uid).filter(|earlier| earlier.code == status.code);
+    let times = earlier.map_or(1, |refusal| refusal.times.saturating_add(1));
+    let retry = Retry::of(cluster, evict, status);
     let refusal = Refusal {
         uid: evict.uid.clone(),
         at: now,
@@ -69,17 +47,63 @@ pub fn record(
         reason: Text::from(status.reason.as_str()),
         message: message(status).into(),
         causes: causes(status).map(Text::from).collect(),
-        budgets,
-        signals_operator,
-        repeat,
         times,
-        retry_at: after(now, wait),
+        retry_at: after(now, retry.wait(status, times, random)),
+        repeat: retry.repeat,
+        signals_operator: retry.signals_operator,
+        budgets: retry.budgets,
     };
     if is_in_doubt(status) {
         memory.evictions.in_doubt(refusal);
     } else {
         memory.evictions.refused(refusal);
     }
+}
+
+/// How a refused eviction is repeated. That depends on who has refused it.
+struct Retry {
+    repeat: Repeat,
+    /// The budgets whose change is worth another attempt.
+    budgets: Vec<BudgetKey>,
+    /// Whether a budget has refused a request that was meant for the operator of the pod.
+    signals_operator: bool,
+}
+
+impl Retry {
+    fn of(cluster: &Cluster, evict: &Evict, status: &Status) -> Self {
+        let signals_operator = evict.signals_operator && is_of_budget(status);
+        let is_denied = reason(status) == Reason::AdmissionDenied;
+        let repeat = if signals_operator || (is_denied && evict.signals_operator) {
+            Repeat::Seldom
+        } else if is_denied && status.code == 429 {
+            Repeat::WhenPodIsReady
+        } else {
+            Repeat::Later
+        };
+        // A changed budget does not change the answer of a webhook or an operator.
+        let pod = cluster.pod(&evict.pod).filter(|_| !is_denied && !signals_operator);
+        let budgets =
+            pod.into_iter().flat_map(|pod| cluster.budgets_of(pod)).map(|budget| budget.key()).collect();
+        Self { repeat, budgets, signals_operator }
+    }
+
+    /// Returns the wait after so many refusals in a row. The server may ask for a longer one.
+    fn wait(&self, status: &Status, times: u32, random: &mut Random) -> SignedDuration {
+        let is_of_unknown_budget = self.budgets.is_empty() && is_of_budget(status);
+        let (first, longest) = match self.repeat {
+            Repeat::Seldom => (FIRST_WAIT_OPERATOR, LONGEST_WAIT_OPERATOR),
+            Repeat::Later if !is_of_unknown_budget => (FIRST_WAIT, LONGEST_WAIT),
+            Repeat::Later | Repeat::WhenPodIsReady => (FIRST_WAIT, LONGEST_WAIT_UNKNOWN),
+        };
+        let retry_after = status.details.as_ref().map_or(0, |details| details.retry_after_seconds);
+        let asked = Duration::from_secs(u64::from(retry_after)).min(longest.max(LONGEST_WAIT));
+        let wait = jittered(doubled(first, times, longest), random).max(asked);
+        SignedDuration::try_from(wait).unwrap_or(SignedDuration::ZERO)
+    }
+}
+
+fn is_of_budget(status: &Status) -> bool {
+    causes(status).any(|cause| cause == "DisruptionBudget")
 }
 
 /// Whether the pod may be evicted all the same: there was no answer, or an error without a known cause.
@@ -140,7 +164,7 @@ pub fn reason(status: &Status) -> Reason {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::{BudgetKey, PodKey};
+    use crate::cluster::PodKey;
 
     fn eviction() -> Evict {
         Evict {

@@ -33,12 +33,18 @@ use crate::planner::stored::plan_state::{KnownPlan, NodeState, PlanState};
 
 /// Returns the uids of the Deployments that run an extra replica for a plan, as the written statuses say.
 pub fn in_progress(plans: &[KnownPlan]) -> BTreeSet<Text> {
-    let is_over = |known: &&KnownPlan| {
-        let status = known.plan.status.as_ref();
-        known.plan.metadata.deletion_timestamp.is_some() || status.is_some_and(DrainPlanStatus::run_has_ended)
-    };
-    let surges = plans.iter().filter(|known| !is_over(known)).flat_map(|known| &known.state.surges);
+    let surges = plans.iter().filter(|known| !has_ended(known)).flat_map(|known| &known.state.surges);
     surges.filter(|surge| surge.failure.is_none()).map(|surge| surge.uid.as_str().into()).collect()
+}
+
+fn has_ended(known: &KnownPlan) -> bool {
+    let status = known.plan.status.as_ref();
+    known.plan.metadata.deletion_timestamp.is_some() || status.is_some_and(DrainPlanStatus::run_has_ended)
+}
+
+/// Whether a plan moves a pod of this Deployment.
+fn is_moving(ctx: &Context<'_>, deployment: &Workload) -> bool {
+    ctx.taken.surging.contains(&deployment.uid)
 }
 
 /// Takes back the replicas and the deletion costs that no plan needs any more.
@@ -47,21 +53,24 @@ pub fn restore(ctx: &Context<'_>, plans: &[KnownPlan]) -> Vec<Request> {
         // Only a controller knows all plans.
         return Vec::new();
     }
-    let is_over = |deployment: &Workload| !ctx.taken.surging.contains(&deployment.uid);
-    let extra = ctx.cluster.deployments_with_extra_replica().filter(|deployment| is_over(deployment));
-    let scales = extra.map(|deployment| scale(deployment, deployment.lasting_replicas()));
+    let recorded = ctx.cluster.deployments_with_extra_replica().filter(|it| !is_moving(ctx, it));
     let unrecorded: Vec<&Workload> = plans.iter().flat_map(|known| unrecorded(ctx.cluster, known)).collect();
-    let scales = scales.chain(unrecorded.iter().map(|deployment| scale(deployment, deployment.replicas - 1)));
-    let is_restored = |of: &Workload| {
-        is_over(of) && !of.surge.extra_replica && unrecorded.iter().all(|other| other.uid != of.uid)
+    let mut requests: Vec<Request> = recorded.map(|it| scale(it, it.lasting_replicas())).collect();
+    requests.extend(unrecorded.iter().map(|it| scale(it, it.replicas - 1)));
+
+    // The pod keeps its deletion cost until the ReplicaSet has no more pod to delete.
+    let needs_mark = |deployment: &Workload| {
+        is_moving(ctx, deployment)
+            || deployment.surge.extra_replica
+            || unrecorded.iter().any(|other| other.uid == deployment.uid)
+            || has_surplus(ctx.cluster, deployment)
     };
-    let is_forgotten = |pod: &&std::sync::Arc<Pod>| {
-        let deployment = deployment_of(ctx.cluster, pod);
-        // The ReplicaSet may be about to delete this pod.
-        !pod.terminating() && deployment.is_none_or(|of| is_restored(of) && !has_surplus(ctx.cluster, of))
-    };
-    let forgotten = ctx.cluster.pods_deleted_first().filter(is_forgotten);
-    scales.chain(forgotten.map(|pod| mark(pod, false))).collect()
+    for pod in ctx.cluster.pods_deleted_first().filter(|pod| !pod.terminating()) {
+        if !deployment_of(ctx.cluster, pod).is_some_and(needs_mark) {
+            requests.push(mark(pod, false));
+        }
+    }
+    requests
 }
 
 /// Returns the Deployments whose move is over, and whose extra replica only the status of this plan knows.
@@ -70,9 +79,9 @@ fn unrecorded<'a>(cluster: &'a Cluster, known: &'a KnownPlan) -> impl Iterator<I
     let metadata = &known.plan.metadata;
     let is_deleted = metadata.deletion_timestamp.is_some();
     let is_held = metadata.finalizers.iter().flatten().any(|finalizer| finalizer == names::FINALIZER);
-    let is_over =
+    let may_have_left_replica =
         move |surge: &&SurgedDeployment| if surge.failure.is_some() { surge.scaled } else { is_deleted };
-    let over = known.state.surges.iter().filter(move |_| is_held).filter(is_over);
+    let over = known.state.surges.iter().filter(move |_| is_held).filter(may_have_left_replica);
     over.filter_map(|surge| {
         cluster.workload(&surge.uid).map(AsRef::as_ref).filter(|of| is_unrecorded(of, surge))
     })
@@ -154,35 +163,47 @@ fn advance(
     }
     surge.scaled = has_extra;
     if !has_extra {
-        if deployment.replicas < surge.replicas {
-            // Somebody has scaled it down meanwhile. The move begins anew, with the new number.
-            return false;
-        }
-        let is_written = known.state.surges.iter().any(|written| written.pod_uid == surge.pod_uid);
-        if is_written && !pod.is_deleted_first() {
-            requests.push(mark(pod, true));
-        } else if is_written {
-            requests.push(scale(deployment, surge.replicas.saturating_add(1)));
-        }
-        return true;
+        // If somebody has scaled the Deployment down meanwhile, the move begins anew with the new number.
+        let is_unchanged = deployment.replicas == surge.replicas;
+        requests.extend(add_replica(known, deployment, pod, surge).filter(|_| is_unchanged));
+        return is_unchanged;
     }
-    // Others may still be on the same node: they move later.
-    let others = moved_owners::available(ctx, &surge.uid)
-        - i32::from(moved_owners::is_available(ctx, pod, &surge.uid));
-    ctx.wake(moved_owners::becoming_available(ctx, &surge.uid).min().unwrap_or_default());
-    if others >= surge.replicas {
+    if is_replaced(ctx, pod, surge) {
         count_move(surge, plan_state);
         return false;
     }
     if let Some(why) = lacks_room(ctx.cluster, deployment) {
         // A cluster autoscaler may add a node meanwhile.
         let patience = known.plan.spec.node_timeout().value() / 5;
-        let until = after(surge.since.0, patience);
-        if !ctx.is_before(until) {
+        if !ctx.is_before(after(surge.since.0, patience)) {
             fail(surge, why, ctx.now);
         }
     }
     true
+}
+
+/// Returns the request of step 2 or 3, once step 1 is written.
+fn add_replica(
+    known: &KnownPlan,
+    deployment: &Workload,
+    pod: &Pod,
+    surge: &SurgedDeployment,
+) -> Option<Request> {
+    let is_written = known.state.surges.iter().any(|written| written.pod_uid == surge.pod_uid);
+    is_written.then(|| {
+        if pod.is_deleted_first() {
+            scale(deployment, surge.replicas.saturating_add(1))
+        } else {
+            mark(pod, true)
+        }
+    })
+}
+
+/// Whether the Deployment has enough available pods without this one. Some may be on the same node, and move later.
+fn is_replaced(ctx: &Context<'_>, pod: &Pod, surge: &SurgedDeployment) -> bool {
+    ctx.wake(moved_owners::becoming_available(ctx, &surge.uid).min().unwrap_or_default());
+    let own = i32::from(moved_owners::is_available(ctx, pod, &surge.uid));
+    moved_owners::available(ctx, &surge.uid) - own >= surge.replicas
 }
 
 /// Counts a pod that leaves its node because its Deployment runs another one.
@@ -202,7 +223,7 @@ fn begin(ctx: &mut Context<'_>, movable: &[&EvictablePods], plan_state: &mut Pla
     let mut new: Vec<SurgedDeployment> = Vec::new();
     for judged in movable.iter().flat_map(|pods| &pods.pods).filter(|judged| judged.awaits_surge()) {
         let Some(deployment) = deployment_of(ctx.cluster, &judged.pod) else { continue };
-        let is_busy = ctx.taken.surging.contains(&deployment.uid)
+        let is_busy = is_moving(ctx, deployment)
             || deployment.surge.extra_replica
             || has_surplus(ctx.cluster, deployment)
             || ctx.cluster.pods_of(&deployment.uid).any(|pod| pod.is_deleted_first() && !pod.terminating());

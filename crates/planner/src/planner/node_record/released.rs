@@ -1,4 +1,6 @@
-//! Failures that earlier releases have recorded. They keep their rules.
+//! Failures that earlier releases have left on nodes. They have no `kind`, so today's rules cannot tell whether they may end by
+//! themselves. They have `recovers_after` instead, and keep their rule: a plan with `repeat: EachWindow` goes on when the node has been
+//! healthy for that long, and the cordon stays until the plan takes the node again.
 
 use jiff::Timestamp;
 
@@ -8,32 +10,36 @@ use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::stored::record::{Failure, NodeRecord, SETTLING};
 
-/// Before there were records, only the status of its plan had the baseline of a failed node.
+/// Fills in the record of a node that has failed before nodes had records. Only the status of its plan says what worked before.
 pub fn complete_from_status(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) {
-    if node.annotations.contains_key(names::MAINTENANCE) {
-        return;
-    }
-    let Some(known) = ctx.plan_named(&record.plan) else { return };
-    let Some(state) = known.state.nodes.get(&node.name) else { return };
-    if !state.maintenance_failed() || *state.uid != *node.uid {
-        return;
-    }
-    *record =
-        Work { spec: &known.plan.spec, state, claim: &known.claim_for(state) }.end(ctx, node, None, true);
-    record.last_failure = None;
-    if let Some(failure) = &mut record.failure {
-        failure.kind = None;
-        failure.recovers_after = (!state.ended_by(NodeReason::MaintenanceJobFailed)).then_some(SETTLING);
+    if !node.annotations.contains_key(names::MAINTENANCE)
+        && let Some(complete) = from_status(ctx, node, &record.plan)
+    {
+        *record = complete;
     }
 }
 
-/// Whether its own plan goes on when the node of such a failure is healthy. The cordon stays until that plan takes the node again.
+fn from_status(ctx: &Context<'_>, node: &Node, plan: &str) -> Option<NodeRecord> {
+    let known = ctx.plan_named(plan)?;
+    let state =
+        known.state.nodes.get(&node.name).filter(|it| it.maintenance_failed() && *it.uid == *node.uid)?;
+    let work = Work { spec: &known.plan.spec, state, claim: &known.claim_for(state) };
+    let (stored, stays_cordoned) = (None, true);
+    let record = work.end(ctx, node, stored, stays_cordoned);
+    // The health of a node says nothing about a Job that has failed.
+    let recovers_after = (!state.ended_by(NodeReason::MaintenanceJobFailed)).then_some(SETTLING);
+    let failure = record.failure.map(|failure| Failure { kind: None, recovers_after, ..failure });
+    // The node may have changed since its failure, so its versions do not show which update has failed.
+    Some(NodeRecord { failure, last_failure: None, ..record })
+}
+
+/// Whether a failure has this rule, in the plan with this spec.
 pub fn may_recover(spec: &DrainPlanSpec, failure: &Failure) -> bool {
     failure.recovers_after.is_some() && spec.repeat == Some(Repeat::EachWindow)
 }
 
-/// Returns when that plan goes on, if the node stays healthy.
+/// Returns when the plan goes on, if the node stays healthy. In a plan with canaries, the node must also last through their soak.
 pub fn recovers_at(spec: &DrainPlanSpec, failure: &Failure) -> Option<Timestamp> {
-    let time = failure.recovers_after?.max(spec.canary().map(Canary::soak).unwrap_or_default());
-    Some(after(failure.stable?.since, time))
+    let soak = spec.canary().map(Canary::soak).unwrap_or_default();
+    Some(after(failure.stable?.since, failure.recovers_after?.max(soak)))
 }
