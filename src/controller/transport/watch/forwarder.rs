@@ -37,92 +37,124 @@ pub struct Forwarder {
     pub is_held_back: bool,
 }
 
+/// One start of the watch. It begins with a list.
+struct Attempt<T> {
+    events: Events<T>,
+    is_streamed: bool,
+    list: ListProgress,
+}
+
+/// What the attempts so far have shown.
+struct History {
+    was_listed: bool,
+    failures: Backoff,
+    /// A server that answers 410 works again, so the failures before that do not delay the list.
+    expiries: Backoff,
+}
+
+/// What follows an event.
+enum Next {
+    Continue,
+    /// A new attempt.
+    List {
+        may_stream: bool,
+    },
+    End,
+}
+
 impl Forwarder {
     /// Runs until the main loop has ended. `start` starts a watch, which begins with a list.
     pub async fn run<T: Send + 'static>(
         mut self,
         start: impl Fn(watcher::Config) -> Events<T>,
-        observation: impl Fn(watcher::Event<T>) -> Observation,
+        observation: impl Fn(watcher::Event<T>) -> Observation + Sync,
     ) -> anyhow::Result<()> {
-        let kind = self.kind;
-        // The API server has the objects in memory. It reads each page of a list from etcd, except the first one.
-        let is_held_back = self.is_held_back;
-        let in_pages = watcher::Config::default().timeout(if is_held_back { 1 } else { WATCH_SECONDS });
-        let begin = |may_stream: bool| {
-            let is_streamed = may_stream && !is_held_back;
-            let config = if is_streamed { in_pages.clone().streaming_lists() } else { in_pages.clone() };
-            (is_streamed, start(config), ListProgress::new())
-        };
-        let (mut is_streamed, mut events, mut list) = begin(true);
-        // A server that answers 410 works again, so the failures before that do not delay the list.
-        let mut failures = Backoff::new();
-        let mut expiries = Backoff::new();
-        let mut was_listed = false;
+        let mut history = History { was_listed: false, failures: Backoff::new(), expiries: Backoff::new() };
+        let mut attempt = self.begin(&start, true);
         loop {
-            let event = tokio::select! {
-                event = events.next() => event,
+            let next = tokio::select! {
+                event = attempt.events.next() => self.take_in(event, &mut attempt, &mut history, &observation).await,
                 Ok(()) = self.etcd_restores.changed() => {
                     self.continuity.interrupt().await;
-                    (is_streamed, events, list) = begin(true);
-                    continue;
+                    Next::List { may_stream: true }
                 }
             };
-            if is_streamed && list.has_failed(event.as_ref()) {
-                tracing::debug!(
-                    kind,
-                    "the API server does not stream the whole list; reading it page by page"
-                );
-                (is_streamed, events, list) = begin(false);
-                continue;
-            }
-            match event {
-                None => return Ok(()),
-                Some(Ok(event)) => {
-                    self.health.watch_active(kind);
-                    list.take_in(&event, kind, &self.health);
-                    let ends_list = matches!(event, watcher::Event::InitDone);
-                    if self.sender.send(observation(event)).await.is_err() {
-                        return Ok(());
-                    }
-                    if ends_list {
-                        was_listed = true;
-                        self.continuity.listed(list.started).await;
-                    }
-                }
-                Some(Err(watcher::Error::InitialListFailed(error)))
-                    if self.is_command && !was_listed && is_forbidden(&error) =>
-                {
-                    self.health.list_forbidden(kind);
-                    for event in [watcher::Event::Init, watcher::Event::InitDone] {
-                        list.take_in(&event, kind, &self.health);
-                        if self.sender.send(observation(event)).await.is_err() {
-                            return Ok(());
-                        }
-                    }
-                    return self.stay_without_list().await;
-                }
-                Some(Err(watcher::Error::WatchStartFailed(error)))
-                    if self.is_command && is_forbidden(&error) =>
-                {
-                    // A list is the best view for this user. But a restarted API server may refuse every user for a moment.
-                    if self.continuity.follows_list() {
-                        self.continuity.confirm().await;
-                    } else {
-                        self.continuity.interrupt().await;
-                    }
-                    tokio::time::sleep(POLL_INTERVAL).await;
-                    (is_streamed, events, list) = begin(is_streamed);
-                }
-                Some(Err(error)) => {
-                    let backoff = if has_expired(&error) { &mut expiries } else { &mut failures };
-                    let wait = self.fail(&error, backoff).await;
-                    if needs_list(&error) || list.has_few_objects() {
-                        (is_streamed, events, list) = begin(true);
-                    }
-                    tokio::time::sleep(wait).await;
-                }
+            match next {
+                Next::Continue => {}
+                Next::List { may_stream } => attempt = self.begin(&start, may_stream),
+                Next::End => return Ok(()),
             }
         }
+    }
+
+    /// Prefers a streamed list, which the API server answers from its memory. It reads each page of a list from etcd, except the first.
+    fn begin<T>(&self, start: impl Fn(watcher::Config) -> Events<T>, may_stream: bool) -> Attempt<T> {
+        let is_streamed = may_stream && !self.is_held_back;
+        let config = watcher::Config::default().timeout(if self.is_held_back { 1 } else { WATCH_SECONDS });
+        let events = start(if is_streamed { config.streaming_lists() } else { config });
+        Attempt { events, is_streamed, list: ListProgress::new() }
+    }
+
+    async fn take_in<T>(
+        &self,
+        event: Option<watcher::Result<watcher::Event<T>>>,
+        attempt: &mut Attempt<T>,
+        history: &mut History,
+        observation: &(impl Fn(watcher::Event<T>) -> Observation + Sync),
+    ) -> Next {
+        let kind = self.kind;
+        if attempt.is_streamed && attempt.list.has_failed(event.as_ref()) {
+            tracing::debug!(kind, "the API server does not stream the whole list; reading it page by page");
+            return Next::List { may_stream: false };
+        }
+        match event {
+            None => Next::End,
+            Some(Ok(event)) => {
+                self.health.watch_active(kind);
+                attempt.list.take_in(&event, kind, &self.health);
+                let ends_list = matches!(event, watcher::Event::InitDone);
+                if self.sender.send(observation(event)).await.is_err() {
+                    return Next::End;
+                }
+                if ends_list {
+                    history.was_listed = true;
+                    self.continuity.listed(attempt.list.started).await;
+                }
+                Next::Continue
+            }
+            Some(Err(watcher::Error::InitialListFailed(error)))
+                if self.is_command && !history.was_listed && is_forbidden(&error) =>
+            {
+                self.health.list_forbidden(kind);
+                for event in [watcher::Event::Init, watcher::Event::InitDone] {
+                    attempt.list.take_in(&event, kind, &self.health);
+                    // The wait below ends at once if the main loop has ended.
+                    _ = self.sender.send(observation(event)).await;
+                }
+                self.stay_without_list().await;
+                Next::End
+            }
+            Some(Err(watcher::Error::WatchStartFailed(error))) if self.is_command && is_forbidden(&error) => {
+                self.await_next_poll().await;
+                Next::List { may_stream: attempt.is_streamed }
+            }
+            Some(Err(error)) => {
+                let backoff = if has_expired(&error) { &mut history.expiries } else { &mut history.failures };
+                tokio::time::sleep(self.fail(&error, backoff).await).await;
+                let lists_again = needs_list(&error) || attempt.list.has_few_objects();
+                if lists_again { Next::List { may_stream: true } } else { Next::Continue }
+            }
+        }
+    }
+
+    /// A list is the best view for a user who may not watch. But a restarted API server may refuse every user for a moment.
+    async fn await_next_poll(&self) {
+        if self.continuity.follows_list() {
+            self.continuity.confirm().await;
+        } else {
+            self.continuity.interrupt().await;
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 
     /// Reports a failure. Returns how long to wait.
@@ -142,12 +174,11 @@ impl Forwarder {
     }
 
     /// Keeps the view of a kind fresh that the user may not list.
-    async fn stay_without_list(self) -> anyhow::Result<()> {
+    async fn stay_without_list(&self) {
         while !self.sender.is_closed() {
             self.continuity.confirm().await;
             tokio::time::sleep(POLL_INTERVAL).await;
         }
-        Ok(())
     }
 }
 

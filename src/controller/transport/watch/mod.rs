@@ -135,7 +135,7 @@ impl Watches<'_> {
         &mut self,
         kind: &'static str,
         watch: impl Fn(Api<K>, watcher::Config) -> Events<T> + Send + Sync + 'static,
-        observation: impl Fn(watcher::Event<T>) -> Observation + Send + 'static,
+        observation: impl Fn(watcher::Event<T>) -> Observation + Send + Sync + 'static,
     ) where
         K: Resource<DynamicType = ()> + Clone + Send + 'static,
         T: Send + 'static,
