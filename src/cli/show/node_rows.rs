@@ -9,7 +9,9 @@ use unicode_width::UnicodeWidthStr as _;
 
 use super::problems::Pen;
 use crate::api::words::{count, span};
-use crate::api::{DrainPlanSpec, DrainPlanStatus, NodePhase, NodeStatus, Problem, WaitFor, visible_line};
+use crate::api::{
+    DrainPlanSpec, DrainPlanStatus, NodeCounts, NodePhase, NodeStatus, Problem, WaitFor, visible_line,
+};
 use crate::cli::terminal::table::padded;
 
 /// The width of the bar of a drain.
@@ -20,67 +22,75 @@ pub fn trouble<'s>(status: &'s DrainPlanStatus, node: &NodeStatus) -> Option<&'s
     status.problems().iter().find(|it| it.is_trouble() && !it.foreseen && it.is_on(&node.name))
 }
 
-/// Returns at most `room` lines. Nodes with a problem keep their rows longest, and then those in progress. Between two runs, one
-/// row stands for all nodes that are done.
+/// Returns at most `room` lines. Without a spec, they are those of `drain`, which prints a line of its own for each node that has ended.
 pub fn table(
     pen: &Pen<'_>,
     spec: Option<&DrainPlanSpec>,
     status: &DrainPlanStatus,
     room: usize,
 ) -> Vec<String> {
-    let trouble = |node: &NodeStatus| trouble(status, node);
-    // `drain` prints a line for each node that has ended.
     let is_shown = |node: &&NodeStatus| {
         if spec.is_some() { node.phase != NodePhase::Pending } else { node.phase.is_in_progress() }
     };
     let mut nodes: Vec<&NodeStatus> = status.nodes.iter().filter(is_shown).collect();
+    // Nodes with a problem keep their rows longest, and then those in progress.
+    nodes.sort_by_cached_key(|node| {
+        (trouble(status, node).is_none(), node.phase.has_ended(), Reverse(&node.finished_at))
+    });
+    if status.ended_run().is_some() && pen.layout.height.is_some() {
+        nodes = between_runs(status, nodes);
+    }
     if nodes.is_empty() || room < 3 {
         return Vec::new();
     }
     let counts = status.node_counts.clone().unwrap_or_default();
-    let [total, pending] = [counts.total, counts.pending].map(|number| usize::try_from(number).unwrap_or(0));
-    nodes.sort_by_cached_key(|node| {
-        (trouble(node).is_none(), node.phase.has_ended(), Reverse(&node.finished_at))
-    });
-    if status.ended_run().is_some() && pen.layout.height.is_some() {
-        let is_notable = |node: &NodeStatus| trouble(node).is_some() || node.phase != NodePhase::Done;
-        let example =
-            nodes.iter().find(|node| !is_notable(node) && !node.is_up_to_date()).map(|node| &node.name);
-        let example = example.filter(|_| !nodes.iter().any(|node| is_notable(node)));
-        // A row shows how the run has left its node, which would contradict a node that is healthy by now.
-        let has_healed = |node: &NodeStatus| {
-            node.update.as_ref().is_some_and(|it| it.done_at.is_some())
-                && status.stopped_by.iter().any(|it| it.name == node.name && it.problem.is_none())
-        };
-        nodes.retain(|node| (is_notable(node) && !has_healed(node)) || Some(&node.name) == example);
-        if nodes.is_empty() {
-            return Vec::new();
-        }
-    }
+    let total = usize::try_from(counts.total).unwrap_or(0);
     nodes.truncate(if total < room { room - 1 } else { room - 2 });
     nodes.sort_by_key(|node| (node.started_at.is_none(), &node.started_at, &node.name));
 
+    let mut rows = vec![(Style::new().dim(), header(spec))];
+    rows.extend(nodes.iter().map(|node| row(pen, node, trouble(status, node))));
+    let mut lines = aligned(pen, &rows);
+    if total > nodes.len() && spec.is_some() {
+        lines.extend(pen.prose("· ", &Style::new().dim(), &others(&counts, total - nodes.len()), 1));
+    }
+    lines
+}
+
+/// Returns the nodes that still need attention. If the run had none, one node stands for all that are done.
+fn between_runs<'s>(status: &DrainPlanStatus, mut nodes: Vec<&'s NodeStatus>) -> Vec<&'s NodeStatus> {
+    let is_notable = |node: &NodeStatus| trouble(status, node).is_some() || node.phase != NodePhase::Done;
+    if !nodes.iter().any(|node| is_notable(node)) {
+        return nodes.into_iter().filter(|node| !node.is_up_to_date()).take(1).collect();
+    }
+    // A row shows how the run has left its node, which would contradict a node that is healthy by now.
+    let has_healed = |node: &NodeStatus| {
+        node.update.as_ref().is_some_and(|it| it.done_at.is_some())
+            && status.stopped_by.iter().any(|it| it.name == node.name && it.problem.is_none())
+    };
+    nodes.retain(|node| is_notable(node) && !has_healed(node));
+    nodes
+}
+
+fn header(spec: Option<&DrainPlanSpec>) -> [String; 6] {
     let work = match spec.map(DrainPlanSpec::wait_for) {
         Some(WaitFor::Reboot) => "REBOOT",
         Some(WaitFor::Upgrade) => "UPGRADE",
         _ => "WORK",
     };
     let part = spec.map_or("", DrainPlanSpec::updated_part).to_uppercase();
-    let mut rows =
-        vec![(Style::new().dim(), ["  NODE", "DRAIN", work, "HEALTH", &part, "STAGE"].map(str::to_owned))];
-    rows.extend(nodes.iter().map(|node| row(pen, node, trouble(node))));
-    let mut lines = aligned(pen, &rows);
-    let more = total.saturating_sub(nodes.len());
-    if more > 0 && spec.is_some() {
-        let which = match pending {
-            0 if counts.done == counts.total => ", also done".to_owned(),
-            0 => String::new(),
-            _ if pending == more => ", not started".to_owned(),
-            _ => format!(", {pending} of them not started"),
-        };
-        lines.extend(pen.prose("· ", &Style::new().dim(), &(count(more, "more node") + &which), 1));
-    }
-    lines
+    ["  NODE", "DRAIN", work, "HEALTH", &part, "STAGE"].map(str::to_owned)
+}
+
+/// Describes the nodes without a row.
+fn others(counts: &NodeCounts, more: usize) -> String {
+    let which = match usize::try_from(counts.pending).unwrap_or(0) {
+        0 if counts.done == counts.total => ", also done".to_owned(),
+        0 => String::new(),
+        pending if pending == more => ", not started".to_owned(),
+        pending => format!(", {pending} of them not started"),
+    };
+    count(more, "more node") + &which
 }
 
 fn row(pen: &Pen<'_>, node: &NodeStatus, trouble: Option<&Problem>) -> (Style, [String; 6]) {
