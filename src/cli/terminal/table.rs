@@ -197,7 +197,7 @@ pub fn fitted(line: &str, width: usize) -> String {
     if line.width() <= width || width >= MAX_WIDTH { format!("{line}\n") } else { paragraph(line, width) }
 }
 
-/// Wraps a text at words. A word that is too long is broken, and a backslash marks the break.
+/// Wraps a text at words. A word that is too long is broken, and a backslash marks the break, which textwrap cannot do.
 pub fn lines_of(text: &str, width: usize) -> Vec<String> {
     let width = width.max(3);
     let mut lines: Vec<String> = Vec::new();

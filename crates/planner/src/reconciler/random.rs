@@ -1,4 +1,5 @@
-//! Random numbers that can be repeated: the same seed gives the same numbers.
+//! Random numbers that can be repeated: the same seed gives the same numbers. Tests record seeds, so no update of a library may
+//! change them.
 
 /// A small generator (SplitMix64), which can be split into independent ones.
 #[derive(Debug, Clone)]

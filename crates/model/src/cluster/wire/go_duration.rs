@@ -1,4 +1,5 @@
-//! Parses durations as Go does (`time.ParseDuration`).
+//! Parses durations as Go does (`time.ParseDuration`). The parser of kube accepts an empty text, and panics at a huge number, which any
+//! annotation could have.
 
 use jiff::SignedDuration;
 
