@@ -60,6 +60,18 @@ pub struct Wait {
 }
 
 impl Wait {
+    /// Whether the wait needs nobody. An operator has its time to move a pod, and the remedy changes when that has passed. Whatever
+    /// holds an earlier pod is reported with that pod.
+    #[must_use]
+    pub fn is_routine(&self) -> bool {
+        let is_for_others = matches!(self.reason, Reason::AwaitingOperator | Reason::AwaitingOrder);
+        match self.outlook {
+            Outlook::WillClear => true,
+            Outlook::MayClear => is_for_others && self.remedy_kind == RemedyKind::Wait,
+            Outlook::NeverClears => false,
+        }
+    }
+
     /// Whether the pod is the last one of its workload that works, and stays because a replacement has failed.
     #[must_use]
     pub fn is_for_failed_replacement(&self) -> bool {

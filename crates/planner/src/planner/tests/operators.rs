@@ -98,6 +98,15 @@ fn world(changes: &Value) -> World {
 }
 
 #[test]
+fn pods_behind_an_operator_are_no_error() {
+    let mut world = world(&json!({}));
+    world.steps(5);
+    assert_eq!(world.says("web-0"), ("AwaitingOrder".to_owned(), Outlook::MayClear));
+    let problems = world.status("p").problems();
+    assert!(!problems.iter().any(crate::api::Problem::is_error), "{problems:#?}");
+}
+
+#[test]
 fn other_pods_wait_for_the_operator() {
     let mut world = world(&json!({}));
     world.steps(5);

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use foldhash::HashMap;
 
-use crate::api::{NodePhase, Outlook, Problem, ProblemSeverity, Problems, Reason, RemedyKind, compose};
+use crate::api::{NodePhase, Outlook, Problem, ProblemSeverity, Problems, Reason, compose};
 use crate::cluster::{Pod, Text};
 use crate::explain::Wait;
 use crate::planner::context::Context;
@@ -53,7 +53,7 @@ fn by_cause<'d>(draft: &'d PlanDraft<'_>) -> HashMap<Cause<'d>, Group<'d>> {
         }
         for judged in pods.waiting() {
             let Some(wait) = &judged.judgement.wait else { continue };
-            let will_clear = is_routine(wait);
+            let will_clear = wait.is_routine();
             if will_clear && !is_draining {
                 continue;
             }
@@ -78,17 +78,11 @@ fn by_cause<'d>(draft: &'d PlanDraft<'_>) -> HashMap<Cause<'d>, Group<'d>> {
     groups
 }
 
-/// Whether a wait needs nobody. An operator has its time to move a pod, and the remedy changes when that has passed.
-fn is_routine(wait: &Wait) -> bool {
-    wait.outlook == Outlook::WillClear
-        || (wait.reason == Reason::AwaitingOperator && wait.remedy_kind == RemedyKind::Wait)
-}
-
 impl Group<'_> {
     fn to_problem(&self, plan: Option<&str>) -> Problem {
         let Self { pod, wait, .. } = self;
         let mut message = compose!("pod {}/{}: {}", pod.namespace, pod.name, wait.message);
-        let severity = if is_routine(wait) { ProblemSeverity::Info } else { ProblemSeverity::Error };
+        let severity = if wait.is_routine() { ProblemSeverity::Info } else { ProblemSeverity::Error };
         if wait.outlook != Outlook::WillClear {
             message.remedies.insert(
                 0,
@@ -96,7 +90,7 @@ impl Group<'_> {
             );
         }
         let objects = messages::budgets_of(wait.reason, &pod.namespace, &wait.budgets);
-        let summary = messages::pods_wait(wait.reason, is_routine(wait), self.pods, &objects, &self.nodes);
+        let summary = messages::pods_wait(wait.reason, wait.is_routine(), self.pods, &objects, &self.nodes);
         Problem { objects, summary, ..Problem::new(severity, wait.reason.as_str(), message) }.on(&self.nodes)
     }
 }
