@@ -176,8 +176,7 @@ pub fn same_digests(spec: &DrainPlanSpec) -> Vec<String> {
     if pods.rules.pop_if(|rule| rule.is_for_jobs()).is_some() {
         digests.push(with(Some(&pods)));
     }
-    if pods.one_at_a_time().is_some() {
-        pods.unbudgeted = None;
+    if pods.unbudgeted.take().is_some() {
         digests.push(with(Some(&pods)));
         digests.extend((pods == PodPolicy::default()).then(|| with(None)));
     }

@@ -279,9 +279,11 @@ fn accepting_lifts_no_cordon_before_a_reboot_or_for_a_fault() {
 
 #[test]
 fn the_pace_that_an_upgrade_of_the_chart_adds_is_no_retry() {
-    for (pods, is_retry) in
-        [(json!({"unbudgeted": "OneAtATime"}), false), (json!({"emptyDir": "Evict"}), true)]
-    {
+    for (pods, is_retry) in [
+        (json!({"unbudgeted": "OneAtATime"}), false),
+        (json!({"unbudgeted": "AllAtOnce"}), false),
+        (json!({"emptyDir": "Evict"}), true),
+    ] {
         let mut world = super::bad_updates::without_gpus();
         world.require_reboot("a");
         world.edit_plan("p", |plan| {
