@@ -1,9 +1,10 @@
 //! `kubectl drainplan stop`.
 
+use jiff::Timestamp;
 use serde_json::json;
 
 use crate::api::names::STATE;
-use crate::api::{DrainPlan, NodePhase, words};
+use crate::api::{DrainPlan, NodePhase, NodeStatus, Wording, words};
 use crate::cli::args::Global;
 use crate::cli::read::gitops::GitManager;
 use crate::cli::steps::change_plan;
@@ -13,7 +14,7 @@ pub async fn run(global: &Global, name: &str) -> anyhow::Result<Outcome> {
     let plan = change_plan::suspend(global, name, true).await?;
     let flags = global.connection.cluster_flags();
     let ordered = work_may_go_on(&plan).unwrap_or_default();
-    let draining = drains_wait(&plan).unwrap_or_default();
+    let draining = drains_wait(&plan, Timestamp::now()).unwrap_or_default();
     let end = git_tool(&plan).map_or_else(
         || format!("`kubectl delete drainplan {name}{flags}` ends it, and uncordons the nodes that it is draining."),
         |tool| format!("To end it, remove it from git: if you delete it here, {tool} starts it anew."),
@@ -24,22 +25,25 @@ pub async fn run(global: &Global, name: &str) -> anyhow::Result<Outcome> {
     )))
 }
 
-/// Says what becomes of the nodes whose drain a stop interrupts.
-fn drains_wait(plan: &DrainPlan) -> Option<String> {
-    let nodes = plan.status.as_ref()?.nodes.iter().filter(|node| node.phase == NodePhase::Draining);
-    let names: Vec<&str> = nodes.map(|node| node.name.as_str()).collect();
-    (!names.is_empty()).then(|| {
-        format!(
-            "If the pause outlasts timeouts.node, the plan removes its cordon from {}.\n",
-            words::list(&names)
-        )
-    })
+fn in_phase(plan: &DrainPlan, phase: NodePhase) -> impl Iterator<Item = &NodeStatus> {
+    plan.status.iter().flat_map(|status| &status.nodes).filter(move |node| node.phase == phase)
+}
+
+/// Says what becomes of the nodes whose drain a stop interrupts. Their deadlines keep running.
+fn drains_wait(plan: &DrainPlan, now: Timestamp) -> Option<String> {
+    let draining = || in_phase(plan, NodePhase::Draining);
+    let first = draining().filter_map(|node| Some(node.deadline.as_ref()?.0)).min()?;
+    let names: Vec<&str> = draining().map(|node| node.name.as_str()).collect();
+    Some(format!(
+        "If the pause lasts beyond the drain deadline ({}), the plan removes its cordon from {}.\n",
+        Wording::new(plan.spec.time_zone(), now).time(first),
+        words::list(&names)
+    ))
 }
 
 /// Names the nodes whose maintenance a stop may no longer prevent.
 fn work_may_go_on(plan: &DrainPlan) -> Option<String> {
-    let nodes = plan.status.as_ref()?.nodes.iter().filter(|node| node.phase == NodePhase::Maintenance);
-    let names: Vec<&str> = nodes.map(|node| node.name.as_str()).collect();
+    let names: Vec<&str> = in_phase(plan, NodePhase::Maintenance).map(|node| node.name.as_str()).collect();
     (!names.is_empty()).then(|| {
         format!(
             "The label {STATE} is removed from {}. A reboot or other work that has begun there goes on, so the cordon stays.\n\
@@ -53,4 +57,21 @@ fn work_may_go_on(plan: &DrainPlan) -> Option<String> {
 fn git_tool(plan: &DrainPlan) -> Option<&'static str> {
     let object = json!({"metadata": plan.metadata});
     Some(GitManager::of(&object)?.tool)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pause_names_the_deadline_that_ends_a_cordon() {
+        let node = json!({"name": "a", "phase": "Draining", "podsLeft": 1, "podsEvicted": 0, "deadline": "2030-06-01T10:17:00Z"});
+        let plan = json!({"metadata": {}, "spec": {"nodes": {"names": ["a"]}}, "status": {"nodes": [node]}});
+        let said =
+            drains_wait(&serde_json::from_value(plan).unwrap(), "2030-06-01T10:16:00Z".parse().unwrap());
+        assert!(
+            said.as_ref().is_some_and(|said| said.contains(":17 ") && said.ends_with(" from a.\n")),
+            "{said:?}"
+        );
+    }
 }
