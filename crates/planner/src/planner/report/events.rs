@@ -365,16 +365,14 @@ fn of_released_nodes(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEv
     };
     let closed = new.conditions.iter().find(|it| it.type_ == condition::WINDOW_OPEN && it.status == "False");
     let ready = new.condition(condition::READY);
+    // The status does not show the other causes, such as a signal that has cleared.
     let why = match closed {
-        _ if new.finished_at.is_some() || new.last_run != old.last_run => "the plan has ended",
-        _ if ready.is_some_and(|ready| ready.reason == ENDING) => "the plan is ending",
-        _ if new.phase == Some(PlanPhase::Suspended) => "the plan is suspended",
-        Some(closed) => closed.message.as_str(),
-        None if new.needs.is_some() => {
-            "its signal has cleared, the plan no longer selects it, or another plan holds it"
-        }
-        None => "the plan is being deleted or no longer selects the node, or another plan holds it",
+        _ if new.finished_at.is_some() || new.last_run != old.last_run => Some("the plan has ended"),
+        _ if ready.is_some_and(|ready| ready.reason == ENDING) => Some("the plan is ending"),
+        _ if new.phase == Some(PlanPhase::Suspended) => Some("the plan is suspended"),
+        closed => closed.map(|closed| closed.message.as_str()),
     };
+    let why = why.map(|why| format!(": {why}")).unwrap_or_default();
     let kind = (Severity::Normal, "NodeUncordoned", "Uncordon");
     let released =
         old.nodes.iter().filter(|node| node.phase.is_in_progress()).filter(|node| !is_reported(node));
@@ -388,7 +386,7 @@ fn of_released_nodes(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEv
         };
         let before =
             if node.phase == NodePhase::Maintenance { "maintenance was over" } else { "it was empty" };
-        let note = format!("node {} is {verb} before {before}: {why}", node.name);
+        let note = format!("node {} is {verb} before {before}{why}", node.name);
         on_plan_and_node(&node.name, &node.uid, kind, &note)
     });
     events.collect()
