@@ -16,6 +16,7 @@ use super::moving_pods::nodes_afterwards;
 use crate::api::{OnNodeTimeout, Reason};
 use crate::budget;
 use crate::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
+use crate::explain::Explainer;
 use crate::explain::Wait;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
@@ -63,8 +64,8 @@ fn uses_budget(judged: &JudgedPod) -> bool {
 }
 
 /// Returns how many pods a budget can do without when all are healthy; 0 if that is unknown.
-fn spare_pods(ctx: &Context<'_>, budget: &Pdb) -> usize {
-    let state = ctx.explainer.budget_state(budget);
+pub fn spare_pods(explainer: &Explainer<'_>, budget: &Pdb) -> usize {
+    let state = explainer.budget_state(budget);
     let best = &state.best_case;
     if !best.unread_scales.is_empty() {
         return 0;
@@ -92,7 +93,7 @@ fn crowded<'a>(
     }
     let mut crowded = Vec::new();
     for (budget, pods) in by_budget.into_values().filter(|(_, pods)| pods.len() > 1) {
-        let spare = spare_pods(ctx, budget);
+        let spare = spare_pods(&ctx.explainer, budget);
         if 0 < spare && spare < pods.len() {
             crowded.push(Crowded { budget, pods, spare });
         }

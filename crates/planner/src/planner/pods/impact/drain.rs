@@ -9,7 +9,7 @@ use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy
 use crate::explain::{Explainer, Treatment, completion_limit};
 use crate::planner::decision::input::Settings;
 use crate::planner::pods::moving_pods::{nodes_afterwards, nodes_return};
-use crate::planner::pods::stranded::MAX_NODES;
+use crate::planner::pods::stranded::{MAX_NODES, spare_pods};
 use crate::scheduler::{Reach, is_tied_to, preempted_among, without_node_among};
 
 /// The drain of one node.
@@ -133,8 +133,7 @@ impl Drain<'_, '_> {
             }
         }
         by_budget.retain(|_, (budget, pods)| {
-            let best = &self.explainer.budget_state(budget).best_case;
-            let spare = usize::try_from(best.healthy.saturating_sub(best.required)).unwrap_or(0);
+            let spare = spare_pods(self.explainer, budget);
             0 < spare && spare < pods.len() && spare < self.without_room(pods).len()
         });
         by_budget.keys().map(|key| format!("{}/{}", key.namespace, key.name)).collect()
