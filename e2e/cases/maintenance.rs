@@ -421,7 +421,9 @@ async fn kubectl_wait_sees_failed_maintenance(env: CaseEnv) -> Result<()> {
     ensure!(status.conditions.iter().all(|it| it.type_ != condition::STALLED), "{:?}", status.conditions);
     env.node_becomes(&a, false, &[]).await?;
 
-    let bad = env.plan("bad", with_maintenance(std::slice::from_ref(&b), "Reboot", "2s")).await?;
+    let bad = env.plan("bad", with_maintenance(std::slice::from_ref(&b), "Reboot", "10m")).await?;
+    bad.starts_maintenance(&b, TIMEOUT).await?;
+    bad.times_out_after("maintenance", env.node_in_maintenance(&b)).await?;
     let object = format!("drainplan/{}", bad.name);
     testbed.kubectl(&["wait", "--for=condition=Stalled", &object, "--timeout=5m"]).await?;
     let status = bad.ends(PlanPhase::Failed, TIMEOUT).await?;
