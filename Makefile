@@ -138,8 +138,8 @@ crds: build # Writes crds/drainplan.yaml, and the schema of the plan in the char
 	@$(DEBUG)/kubectl-drainplan crd > crds/drainplan.yaml.new && mv crds/drainplan.yaml.new crds/drainplan.yaml
 	@MAKE_CRDS=1 $(TEST) --test offline chart::the_schema
 
-docs: # Writes the examples in docs/reasons.md from e2e/reasons.yaml.
-	@$(STAGE) "docs/reasons.md" env MAKE_DOCS=1 $(TEST) --test offline the_page_shows_the_messages
+docs: # Writes the reference of fields, commands and reasons from the comments in the code, and from e2e/reasons.yaml.
+	@$(STAGE) "reference" env MAKE_DOCS=1 $(TEST) --test offline reference::
 
 # Fuzz runs without SEED use the seeds from 1 on, then a fifth as many steps from a random seed, which is printed.
 .PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks beside-kubectl outages

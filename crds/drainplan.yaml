@@ -64,27 +64,29 @@ spec:
                 properties:
                   awaitNodePods:
                     description: |-
-                      If true, the plan waits for the node's DaemonSet pods and static pods after a reboot, an upgrade or a release. Each of
-                      these pods that was Ready before must be Ready again. The node must also have its extended resources again, such as
-                      nvidia.com/gpu. Default: true.
+                      If true, the plan waits for the node's DaemonSet pods and static pods after a reboot, an upgrade or a release. Each of these
+                      pods that was Ready before must be Ready again. The node must also have its CPUs, its memory and its extended resources
+                      again, such as nvidia.com/gpu. See docs/failures.md#when-a-node-is-back. Default: true.
                     type: boolean
                   awaitVolumesDetached:
                     description: |-
                       If true, a node counts as empty only when its volumes are detached. The plan ignores the volumes of pods that stay on the
-                      node, such as DaemonSet pods. Default: true.
+                      node, such as DaemonSet pods. An attachment that neither a pod nor the kubelet uses only causes the warning
+                      UnusedAttachment. Default: true.
                     type: boolean
                   kubeletVersion:
                     description: |-
                       The version that each kubelet must have after its upgrade. This field needs waitFor: Upgrade. A version without a suffix
                       matches any suffix: v1.35.2 matches v1.35.2+k3s1. The plan does not drain a node that already has this version or a newer
-                      version. No default.
+                      version. See docs/maintenance.md#upgrade-to-a-version. No default.
                     maxLength: 63
                     type: string
                   leaveLoadBalancers:
                     description: |-
                       How long external load balancers get to remove a node before its maintenance begins, and to add it again afterwards, such as
                       3m. The plan sets the label node.kubernetes.io/exclude-from-external-load-balancers, and removes the label when the
-                      maintenance ends. Pods of a Service with externalTrafficPolicy: Local are evicted only after this time. No default.
+                      maintenance ends. Pods of a Service with externalTrafficPolicy: Local are evicted only after this time. This field needs
+                      waitFor. See docs/gates.md#autoscalers-and-load-balancers. No default.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -172,15 +174,15 @@ spec:
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     name:
                       description: >-
-                        Name of the check in messages. The name may have lower-case letters, digits and
-                        dashes.
+                        Name of the check in messages. The name must be unique, and may have lower-case
+                        letters, digits and dashes.
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     objects:
                       description: >-
-                        The Kubernetes objects that the expression tests. If no object matches, the
-                        check does not pass.
+                        The Kubernetes objects that the expression tests. If no object matches, or more
+                        than 5,000 do, the check does not pass.
                       properties:
                         apiVersion:
                           description: API group and version of the objects, such as ceph.rook.io/v1.
@@ -188,7 +190,7 @@ spec:
                           pattern: ^([a-z0-9][-a-z0-9.]*/)?[a-z][-a-z0-9]*$
                           type: string
                         kind:
-                          description: Kind of the objects, such as CephCluster.
+                          description: Kind of the objects, such as CephCluster. Secret and ConfigMap are refused.
                           maxLength: 63
                           pattern: ^[A-Za-z][-A-Za-z0-9]*$
                           type: string
@@ -203,7 +205,7 @@ spec:
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         selector:
-                          description: "Labels of the objects. Default: any labels."
+                          description: "Labels of the objects. You cannot also set a name. Default: any labels."
                           properties:
                             matchExpressions:
                               description: Requirements that must all match.
@@ -392,8 +394,8 @@ spec:
               maxFailedNodes:
                 description: |-
                   How many nodes may fail before the plan gives up. For example, with 1 the second failed node ends the plan at once. The
-                  value is a number, or a percentage of the selected nodes, rounded down. A failed maintenance always ends the plan,
-                  whatever this field says. Default: 100%.
+                  value is a number, or a percentage of the nodes of the run, rounded down. Even one failed node makes the result Failed. A
+                  failed maintenance always ends the plan, whatever this field says. Default: 100%.
                 maxLength: 4
                 x-kubernetes-int-or-string: true
                 x-kubernetes-validations:
@@ -404,19 +406,19 @@ spec:
                 properties:
                   maxSignalled:
                     description: |-
-                      How many of the selected nodes may report a fault by a condition or a taint of nodes.when. While more nodes report a
-                      fault, the plan starts no node, because the fault detector may be wrong. Nodes that the plan keeps cordoned (state
-                      KeptOut) count too. A plan with repeat: WhenNeeded also keeps at most this many nodes cordoned for labels.
-                      The value is a number, or a percentage, rounded up: 20% of 12 nodes is 3 nodes. Default: 20%.
+                      How many of the selected nodes may report a fault by a condition or a taint of nodes.when. While more nodes report a fault,
+                      the plan starts no node, because the fault detector may be wrong. Nodes that the plan keeps cordoned (state KeptOut) count
+                      too. A plan with repeat: WhenNeeded also keeps at most this many nodes cordoned for labels. The value is a number, or a
+                      percentage, rounded up: 20% of 12 nodes is 3 nodes. See docs/standing-plans.md#too-many-signals-stop-the-plan. Default: 20%.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%
                       rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
                   names:
-                    description: >-
-                      Selects the nodes by name. The plan drains the nodes in this order, unless pace
-                      sets another order.
+                    description: |-
+                      Selects the nodes by name. The plan drains the nodes in this order, unless pace sets another order. The plan does not start
+                      while a name is unknown, and it skips a node that is deleted later.
                     items:
                       maxLength: 253
                       minLength: 1
@@ -429,9 +431,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   selector:
-                    description: >-
-                      Selects the nodes by their labels. The plan drains the nodes in the order of
-                      their names, unless pace sets another order.
+                    description: |-
+                      Selects the nodes by their labels. The plan drains the nodes in the order of their names, unless pace sets another order.
+                      The selector must not be empty. To select all nodes, require that the label kubernetes.io/hostname exists.
                     properties:
                       matchExpressions:
                         description: Requirements that must all match.
@@ -504,13 +506,13 @@ spec:
                         (has(self.matchExpressions) && size(self.matchExpressions) > 0)
                   when:
                     description: |-
-                      The plan drains a selected node only if the node has at least one of these conditions, taints or labels. Default: drain
-                      all selected nodes.
+                      The plan drains a selected node only if the node has at least one of these conditions, taints or labels. See
+                      docs/standing-plans.md. Default: drain all selected nodes.
                     items:
                       description: A condition, a taint or a label that says that a node needs the plan.
                       properties:
                         condition:
-                          description: Type of a node condition, such as KernelDeadlock.
+                          description: Type of a node condition, such as KernelDeadlock. The type Ready is refused.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -546,7 +548,9 @@ spec:
                           maxLength: 7
                           type: string
                         taint:
-                          description: Key of a taint on the node. The effect of the taint does not matter.
+                          description: |-
+                            Key of a taint on the node. The effect of the taint does not matter. The taints that Kubernetes puts on dead nodes are
+                            refused.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -616,7 +620,7 @@ spec:
                   Possible enum values:
                    - `Uncordon`: Uncordon the node, unless it was cordoned before the plan started it.
                    - `KeepCordoned`: Leave the node cordoned.
-                   - `DeletePods`: Delete the remaining pods, even if that violates their PodDisruptionBudgets. If the node still does not become empty, uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods.
+                   - `DeletePods`: Delete the remaining pods, even if that violates their PodDisruptionBudgets. If the node still does not become empty, uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods. See docs/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
                    - `Return`: Deprecated name of Uncordon.
                    - `Keep`: Deprecated name of KeepCordoned.
                 enum:
@@ -628,7 +632,8 @@ spec:
                 type: string
               onWindowEnd:
                 description: |-
-                  What to do with nodes that are being drained when a window ends or an exclusion begins. Default: Uncordon.
+                  What to do with nodes that are being drained when a window ends or an exclusion begins. See
+                  docs/windows.md#the-end-of-a-window. Default: Uncordon.
 
                   Possible enum values:
                    - `Uncordon`: Uncordon these nodes, and drain them again in the next window.
@@ -647,7 +652,7 @@ spec:
                   allowControlPlaneOutage:
                     description: |-
                       If true, the plan may maintain the only control-plane node, or one of only two etcd members. The API server is down during
-                      the maintenance of that node. Default: false.
+                      the maintenance of that node. See docs/gates.md#control-planes. Default: false.
                     type: boolean
                   awaitCapacity:
                     description: |-
@@ -657,13 +662,13 @@ spec:
                     type: boolean
                   awaitReplacements:
                     description: |-
-                      If true, the next node waits until the evicted pods are replaced: each affected workload must have as many available pods
-                      as before. A pod is available when it has been Ready for minReadySeconds. Default: true.
+                      If true, the next node waits until the evicted pods are replaced: each affected workload must have as many available pods as
+                      before. A pod is available when it has been Ready for minReadySeconds. See docs/pace.md#replacements. Default: true.
                     type: boolean
                   canary:
                     description: |-
                       Tests the maintenance on a few nodes first, the canaries. The other nodes start only when the canaries have stayed healthy
-                      for canary.soak. No default.
+                      for canary.soak. The value {} turns this on. See docs/canaries.md. No default.
                     properties:
                       nodes:
                         description: "How many nodes are canaries. Default: 1."
@@ -697,7 +702,7 @@ spec:
                     description: |-
                       How many nodes of the whole cluster may be unhealthy. While more nodes are unhealthy, the plan starts no node. A node is
                       unhealthy if it is not Ready, or has memory, disk or PID pressure. The value is a number, or a percentage of all nodes,
-                      rounded up: 10% of 25 nodes is 3 nodes. Default: 10%.
+                      rounded up: 10% of 25 nodes is 3 nodes. The next node and the plan's nodes in maintenance do not count. Default: 10%.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -705,10 +710,10 @@ spec:
                       rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
                   order:
                     description: |-
-                      How the plan chooses the next node. Default: ByName.
+                      How the plan chooses the next node. See docs/pace.md#many-nodes-at-once. Default: ByName.
 
                       Possible enum values:
-                       - `ByName`: Follow the order of nodes.names. With nodes.selector, sort the nodes by name.
+                       - `ByName`: Follow the order of nodes.names. With nodes.selector, sort the nodes by name. Nodes with the primary of a database go last.
                        - `Fastest`: Choose the node that PodDisruptionBudgets allow to be drained soonest. A replacement pod that starts normally delays only the nodes with pods of its own workload.
                     enum:
                     - ByName
@@ -727,8 +732,9 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                   topologyKey:
                     description: |-
-                      Key of a node label that divides the nodes into groups. For example, with topology.kubernetes.io/zone the plan finishes
-                      all nodes of one zone before it starts the next zone. No default.
+                      Key of a node label that divides the nodes into groups. For example, with topology.kubernetes.io/zone the plan finishes all
+                      nodes of one zone before it starts the next zone. Nodes without the label form one group. Blocked nodes and other plans do
+                      not hold up the next group. No default.
                     maxLength: 317
                     minLength: 1
                     type: string
@@ -746,7 +752,7 @@ spec:
                   daemonSetBudgets:
                     description: |-
                       Whether to honor PodDisruptionBudgets (PDBs) that select DaemonSet pods. The plan does not evict DaemonSet pods, but a
-                      maintenance such as a reboot stops them. Default: Honor.
+                      maintenance such as a reboot stops them. See docs/gates.md#pdbs-for-daemonset-pods. Default: Honor.
 
                       Possible enum values:
                        - `Honor`: Let a node wait until the PDBs allow its DaemonSet pods to be unavailable.
@@ -757,7 +763,8 @@ spec:
                     type: string
                   emptyDir:
                     description: |-
-                      Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. Default: Refuse.
+                      Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. See
+                      docs/blocked-pods.md#data-in-emptydir-volumes. Default: Refuse.
 
                       Possible enum values:
                        - `Refuse`: Do not evict these pods. They block the drain of their node.
@@ -778,7 +785,8 @@ spec:
                   protected:
                     description: |-
                       Whether to honor the annotations that ask not to evict a pod: karpenter.sh/do-not-disrupt and
-                      cluster-autoscaler.kubernetes.io/safe-to-evict=false. Default: Honor.
+                      cluster-autoscaler.kubernetes.io/safe-to-evict=false. The field also applies to pods with eviction responders. Default:
+                      Honor.
 
                       Possible enum values:
                        - `Honor`: Do not evict a pod that has one of these annotations.
@@ -976,7 +984,7 @@ spec:
                     description: |-
                       Whether to move a pod by scaling up its Deployment, when a PodDisruptionBudget (PDB) can never allow the eviction. For
                       example, a Deployment with 1 replica runs 2 replicas until the new pod is Ready. This field needs the component
-                      manifests/components/surge. Default: Never.
+                      manifests/components/surge. See docs/blocked-pods.md#move-a-pod-without-downtime. Default: Never.
 
                       Possible enum values:
                        - `Never`: Do not change any Deployment.
@@ -993,15 +1001,16 @@ spec:
 
                       Possible enum values:
                        - `AllAtOnce`: Evict all these pods at once.
-                       - `OneAtATime`: Evict one pod of each workload at a time. Evict the next pod when the replacement of the previous pod is Ready.
+                       - `OneAtATime`: Evict one pod of each workload at a time. Evict the next pod when the replacement of the previous pod is Ready. The plan does not wait for a replacement that fits on no node, unless it knows of an autoscaler.
                     enum:
                     - AllAtOnce
                     - OneAtATime
                     type: string
                   unbudgetedWait:
                     description: |-
-                      How long the plan waits at most for a replacement pod to be Ready before it evicts the next pod of the workload. This
-                      field applies only with unbudgeted: OneAtATime. Default: 2m.
+                      How long the plan waits at most for a replacement pod to be Ready before it evicts the next pod of the workload. This field
+                      applies only with unbudgeted: OneAtATime. The last Ready pod of a workload stays longer while a replacement has failed. See
+                      docs/blocked-pods.md#the-last-ready-pod. Default: 2m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1045,7 +1054,7 @@ spec:
 
                   Possible enum values:
                    - `Once`: Run once, and then end the plan.
-                   - `EachWindow`: Start a new run each time a window opens, if the previous run has ended.
+                   - `EachWindow`: Start a new run each time a window opens, if the previous run has ended. This value needs windows with gaps between them, and excludes KeepCordoned.
                    - `WhenNeeded`: Start a run whenever a node needs the plan. nodes.when and afterDrain.kubeletVersion say which nodes need the plan. If the plan has windows, a window must be open.
                 enum:
                 - Once
@@ -1055,7 +1064,7 @@ spec:
               suspend:
                 description: |-
                   Pauses the plan. While this field is true, the plan starts no node, evicts no pod and orders no maintenance. A node that
-                  reaches its deadline because of the pause is Pending again. Default: false.
+                  reaches its deadline because of the pause is Pending again. See docs/operations.md#stop-a-plan. Default: false.
                 type: boolean
               timeouts:
                 description: >-
@@ -1065,7 +1074,7 @@ spec:
                   checks:
                     description: |-
                       How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the plan
-                      fails. Default: 1h.
+                      fails. Waits in several windows add up. Default: 1h.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1089,7 +1098,8 @@ spec:
                   idle:
                     description: |-
                       How long the plan may be idle before its pending nodes fail. A plan is idle when no node is in progress and no node can
-                      start, for example because a PodDisruptionBudget blocks each remaining node. Default: the value of timeouts.node.
+                      start, for example because a PodDisruptionBudget blocks each remaining node. A value that you set must fit into each window.
+                      See docs/gates.md#when-a-plan-idles. Default: the value of timeouts.node.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1127,8 +1137,9 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   operator:
                     description: |-
-                      How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not
-                      react to the cordon within this time, the plan uncordons the node. Default: 5m.
+                      How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not react
+                      to the cordon within this time, the plan uncordons the node. See docs/blocked-pods.md#pods-that-their-operators-move.
+                      Default: 5m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1139,7 +1150,9 @@ spec:
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   plan:
-                    description: How long the whole plan may take, counted from its start. No default.
+                    description: |-
+                      How long the whole plan may take, counted from its start. In a plan that repeats, the limit applies to each run, and
+                      includes the time between its windows. No default.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1169,14 +1182,14 @@ spec:
               windows:
                 description: |-
                   Maintenance windows. The plan starts nodes only while a window is open. onWindowEnd says what happens to a drain when the
-                  window closes. Default: at any time.
+                  window closes. See docs/windows.md#maintenance-windows. Default: at any time.
                 items:
                   description: A maintenance window that opens on a schedule.
                   properties:
                     duration:
                       description: |-
-                        How long the window stays open. A window of 6h lasts six real hours, even if daylight saving time begins or ends
-                        meanwhile.
+                        How long the window stays open. A window of 6h lasts six real hours, even if daylight saving time begins or ends meanwhile.
+                        The value must be at least timeouts.node, except with onWindowEnd: Finish.
                       maxLength: 20
                       type: string
                       x-kubernetes-validations:
@@ -2577,7 +2590,7 @@ spec:
                     stage:
                       description: >-
                         The step that a node in progress has reached, such as Evicting or
-                        AwaitingReboot. docs/how-a-plan-works.md lists all stages.
+                        AwaitingReboot. docs/gates.md lists all stages.
                       pattern: ^[A-Z][A-Za-z]{0,63}$
                       type: string
                     startedAt:
@@ -3217,9 +3230,7 @@ spec:
                     description: The cause, as a sentence.
                     type: string
                   reason:
-                    description: >-
-                      The cause, as one word, such as AwaitingSoak. docs/how-a-plan-works.md explains
-                      the causes.
+                    description: The cause, as one word, such as AwaitingSoak. docs/gates.md explains the causes.
                     pattern: ^[A-Z][A-Za-z]{0,63}$
                     type: string
                   until:

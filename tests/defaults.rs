@@ -1,12 +1,37 @@
-//! The defaults in docs/fields.md are those that the code applies.
+//! The defaults in the descriptions of the CRD are those that the code applies.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
+
+use std::collections::BTreeMap;
 
 use drainplan::api::{Canary, DrainPlanSpec};
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
-use super::fields::documented_defaults;
+/// Returns the defaults that are one value, and not words such as "any name", by a path such as `checks[].for`.
+fn documented_defaults() -> BTreeMap<String, String> {
+    let crd = json!(drainplan::api::crd());
+    defaults_in(&crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"], "")
+}
+
+fn defaults_in(schema: &Value, prefix: &str) -> BTreeMap<String, String> {
+    let mut found = BTreeMap::new();
+    for (name, field) in schema["properties"].as_object().into_iter().flatten() {
+        let text = field["description"].as_str().unwrap_or_default().replace('\n', " ");
+        if text.starts_with("Deprecated") {
+            continue;
+        }
+        let default = text.split_once("Default: ").or_else(|| text.split_once("the default is "));
+        let default =
+            default.and_then(|(_, rest)| rest.split(['.', ';']).next()?.split(" for a condition").next());
+        if let Some(default) = default.filter(|it| !it.contains(' ') && *it != "none") {
+            found.insert(format!("{prefix}{name}"), default.to_owned());
+        }
+        found.extend(defaults_in(field, &format!("{prefix}{name}.")));
+        found.extend(defaults_in(&field["items"], &format!("{prefix}{name}[].")));
+    }
+    found
+}
 
 /// Returns all values of a spec as the planner reads them.
 fn in_effect(spec: &Value) -> String {

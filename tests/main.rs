@@ -4,7 +4,6 @@
 mod chart;
 mod defaults;
 mod doctor;
-mod fields;
 mod limits;
 mod manifests;
 mod modules;

@@ -1,5 +1,5 @@
-//! README.md, CONTRIBUTING.md and docs/ are complete: no empty code block, no broken link, every finding about a budget,
-//! every phase, every page in the index, and only files and functions that exist.
+//! README.md, CONTRIBUTING.md and docs/ are complete: no empty code block, no broken link,
+//! every page in the index, and only files and functions that exist.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
 
@@ -37,15 +37,16 @@ fn the_readme_has_at_most_120_lines() {
 fn links_of_released_programs_and_manifests_keep_working() {
     let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
     let pages = pages();
-    for (page, heading) in [
-        ("drain-stuck.md", "Let the controller report stuck drains"),
-        ("drain.md", "Keys for k9s"),
-        ("maintenance.md", "Run Jobs"),
-        ("metrics.md", "Chat messages"),
-        ("operations.md", "Plans in git"),
-        ("windows.md", "Standing plans"),
+    for link in [
+        "drain-stuck.md#let-the-controller-report-stuck-drains",
+        "drain.md#keys-for-k9s",
+        "maintenance.md#run-jobs",
+        "metrics.md#chat-messages",
+        "operations.md#plans-in-git",
+        "windows.md#standing-plans",
     ] {
-        assert!(pages[&docs.join(page)].contains(&format!("# {heading}\n")), "{page}: {heading}");
+        let (page, heading) = link.split_once('#').unwrap();
+        assert!(has_anchor(&pages[&docs.join(page)], heading), "{link}");
     }
 }
 
@@ -68,6 +69,13 @@ fn no_code_block_is_empty() {
 fn anchor(heading: &str) -> String {
     let kept = heading.trim().to_lowercase().replace(' ', "-");
     kept.chars().filter(|c| c.is_alphanumeric() || matches!(c, '-' | '_')).collect()
+}
+
+/// Whether a page has a heading, or the mark that a moved section has left.
+fn has_anchor(page: &str, wanted: &str) -> bool {
+    let mut headings = page.lines().filter(|line| line.starts_with('#'));
+    headings.any(|line| anchor(line.trim_start_matches('#')) == wanted)
+        || page.contains(&format!("<a id=\"{wanted}\">"))
 }
 
 /// Returns the targets of the inline links of a page.
@@ -118,10 +126,7 @@ fn links_lead_to_files_and_headings_that_exist() {
                 broken.push(format!("{}: {target}", path.display()));
                 continue;
             };
-            let headings = pages.get(&file).into_iter().flat_map(|page| page.lines());
-            let mut headings =
-                headings.filter(|line| line.starts_with('#')).map(|line| line.trim_start_matches('#'));
-            if !heading.is_empty() && !headings.any(|found| anchor(found) == heading) {
+            if !heading.is_empty() && !pages.get(&file).is_some_and(|page| has_anchor(page, heading)) {
                 broken.push(format!("{}: {target}", path.display()));
             }
         }
@@ -139,28 +144,6 @@ fn the_site_redirects_only_pages_that_are_gone() {
         let (page, _) = redirect.split_once(".html").unwrap();
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("{page}.md"));
         assert!(!file.exists(), "mdBook refuses the redirect of {page} in site/book.toml");
-    }
-}
-
-#[test]
-fn docs_explain_every_finding_about_a_budget() {
-    let page = include_str!("../docs/commands.md");
-    for finding in drainplan::api::Finding::ALL {
-        assert!(page.contains(&format!("\n| `{finding}` | ")), "{finding}");
-    }
-}
-
-#[test]
-fn docs_explain_every_phase() {
-    let page = include_str!("../docs/fields.md");
-    let crd = serde_json::to_value(drainplan::api::crd()).unwrap();
-    let status = crd.pointer("/spec/versions/0/schema/openAPIV3Schema/properties/status/properties").unwrap();
-    for (table, path) in [("plan", "/phase/enum"), ("node", "/nodes/items/properties/phase/enum")] {
-        let table = page.split(&format!("| phase of a {table} | means |")).nth(1).unwrap();
-        let lines = table.lines().skip(2).take_while(|line| line.starts_with('|'));
-        let listed: Vec<&str> = lines.filter_map(|line| line.split('`').nth(1)).collect();
-        let phases = status.pointer(path).unwrap().as_array().unwrap();
-        assert_eq!(listed, phases.iter().filter_map(|phase| phase.as_str()).collect::<Vec<_>>());
     }
 }
 

@@ -2,4 +2,5 @@
 
 mod gitops;
 mod reasons;
+mod reference;
 mod schedule;

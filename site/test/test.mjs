@@ -426,7 +426,7 @@ test('on a phone the keyboard opens the menu, which has the chapters of the inde
 const redirects = new Map([...readFileSync('site/book.toml', 'utf8').matchAll(/^"\/(.+)" = "(.+)"$/gm)].map(([, from, to]) => [from, to]));
 
 test('each removed page leads to a page and a heading that exist', () => {
-  assert.ok(redirects.size >= 18);
+  assert.ok(redirects.size >= 17);
   for (const [from, to] of redirects) {
     const [file, heading] = to.split('#');
     assert.ok(readFileSync(`target/site/${from}`, 'utf8').includes(file), from);

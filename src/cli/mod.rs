@@ -20,6 +20,12 @@ use commands::{
 use read::request_errors;
 use terminal::output::{self, Outcome};
 
+/// Returns the commands and their flags, for the manual.
+#[must_use]
+pub fn commands() -> clap::Command {
+    <Cli as clap::CommandFactory>::command()
+}
+
 /// Runs the command line. Returns 0 for success, 1 for an error, 2 for invalid usage and 3 for blocked.
 #[must_use]
 pub fn main() -> ExitCode {

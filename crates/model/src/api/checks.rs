@@ -14,10 +14,10 @@ use super::{DurationOrZero, PodSelector, lenient};
 #[x_kube(validation = Rule::new("has(self.query) ? !has(self.objects) && !has(self.expression) : has(self.objects) && has(self.expression)")
     .message("a check needs either objects and expression, or query"))]
 pub struct Check {
-    /// Name of the check in messages. The name may have lower-case letters, digits and dashes.
+    /// Name of the check in messages. The name must be unique, and may have lower-case letters, digits and dashes.
     #[schemars(length(max = 63), regex(pattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"))]
     pub name: String,
-    /// The Kubernetes objects that the expression tests. If no object matches, the check does not pass.
+    /// The Kubernetes objects that the expression tests. If no object matches, or more than 5,000 do, the check does not pass.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub objects: Option<CheckedObjects>,
     /// A CEL expression that must be true for each object, such as object.status.phase == 'Ready'.
@@ -53,7 +53,7 @@ pub struct CheckedObjects {
     /// API group and version of the objects, such as ceph.rook.io/v1.
     #[schemars(length(max = 317), regex(pattern = "^([a-z0-9][-a-z0-9.]*/)?[a-z][-a-z0-9]*$"))]
     pub api_version: String,
-    /// Kind of the objects, such as CephCluster.
+    /// Kind of the objects, such as CephCluster. Secret and ConfigMap are refused.
     #[schemars(length(max = 63), regex(pattern = "^[A-Za-z][-A-Za-z0-9]*$"))]
     pub kind: String,
     /// Namespace of the objects. Default: all namespaces.
@@ -64,7 +64,7 @@ pub struct CheckedObjects {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
     pub name: Option<String>,
-    /// Labels of the objects. Default: any labels.
+    /// Labels of the objects. You cannot also set a name. Default: any labels.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub selector: Option<PodSelector>,
 }

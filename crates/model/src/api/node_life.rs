@@ -12,7 +12,7 @@ use super::reasons::reasons;
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct WaitingFor {
-    /// The cause, as one word, such as AwaitingSoak. docs/how-a-plan-works.md explains the causes.
+    /// The cause, as one word, such as AwaitingSoak. docs/gates.md explains the causes.
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
     pub reason: String,
     /// The cause, as a sentence.
@@ -49,7 +49,7 @@ pub enum NodePhase {
 }
 
 impl NodePhase {
-    /// Returns the phases that may follow this one in a run. `docs/how-a-plan-works.md` draws them.
+    /// Returns the phases that may follow this one in a run. `docs/gates.md` draws them.
     #[must_use]
     pub fn successors(self) -> &'static [Self] {
         match self {
@@ -78,41 +78,42 @@ impl NodePhase {
 reasons! {
     /// The step that a node in progress has reached. Each decision derives it anew.
     NodeStage {
-        /// The Job `jobs.beforeDrain` runs. The node is not cordoned yet.
+        /// The plan waits for the Job `jobs.beforeDrain`. The node is not cordoned yet.
         BeforeDrainJob,
-        /// The plan claims and cordons the node.
+        /// The plan asks the API server to cordon the node.
         Cordoning,
-        /// The pods leave the node.
+        /// The plan evicts the pods. `status.nodes[].waiting` says why pods are still there.
         Evicting,
-        /// The deadline has passed, and the plan deletes the pods that are left.
+        /// The plan has deleted the pods at the deadline (`onNodeTimeout: DeletePods`), and waits until they are gone.
         Deleting,
-        /// The pods are gone, and volumes are still attached.
+        /// The plan waits until the volumes are detached.
         Detaching,
-        /// The pods are gone, and the replacement of one may still be scheduled to the node.
+        /// Some evicted pods tolerate the cordon. The plan waits until their replacements have another node.
         AwaitingReturns,
-        /// The node is empty, and a gate holds its maintenance.
+        /// The node is empty, but a gate delays the maintenance. For example, another control-plane node has failed.
         Empty,
-        /// Load balancers get their time to drop the node.
+        /// The plan waits until the time in `afterDrain.leaveLoadBalancers` has passed.
         LeavingLoadBalancers,
-        /// The Job `jobs.maintenance` runs.
+        /// The plan waits for the Job `jobs.maintenance`.
         MaintenanceJob,
-        /// The plan waits for a new boot ID.
+        /// The plan waits until the node has a new boot ID.
         AwaitingReboot,
-        /// The plan waits for another version of the kubelet.
+        /// The plan waits until the kubelet has `afterDrain.kubeletVersion`. Without that field, any change of the version counts.
         AwaitingUpgrade,
-        /// The plan waits for the annotation that releases the node.
+        /// The plan waits for the annotation `drainplan.dev/release`.
         AwaitingRelease,
-        /// The plan waits until the Node object is deleted.
+        /// The plan waits until somebody deletes the Node object.
         AwaitingDeletion,
-        /// The Node object is gone, and the machine may register again.
+        /// The Node object is gone. The plan waits until the machine registers again.
         AwaitingRegistration,
-        /// The work is done, and the node is not Ready.
+        /// The work on the node is finished. The plan waits until the node is Ready.
         AwaitingReady,
-        /// The node is Ready, and its DaemonSet pods, static pods or devices are not.
+        /// The plan waits until the node's DaemonSet pods and static pods are Ready, and it has its devices, CPUs and memory.
         AwaitingNodePods,
-        /// The Job `jobs.afterReturn` runs.
+        /// The plan waits for the Job `jobs.afterReturn`.
         AfterReturnJob,
-        /// The node is back, and still has a condition or a taint of `nodes.when`.
+        /// The node is back, and still has a condition or a taint of `nodes.when`. See
+        /// docs/standing-plans.md#no-node-is-repaired-in-a-loop.
         AwaitingRecovery,
     }
 }

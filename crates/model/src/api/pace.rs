@@ -19,8 +19,9 @@ pub struct Pace {
     /// uses 200 and reports a warning. Default: 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_concurrent_nodes: Option<IntOrPercent>,
-    /// Key of a node label that divides the nodes into groups. For example, with topology.kubernetes.io/zone the plan finishes
-    /// all nodes of one zone before it starts the next zone. No default.
+    /// Key of a node label that divides the nodes into groups. For example, with topology.kubernetes.io/zone the plan finishes all
+    /// nodes of one zone before it starts the next zone. Nodes without the label form one group. Blocked nodes and other plans do
+    /// not hold up the next group. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317))]
     #[x_kube(validation = Rule::new("self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')")
@@ -32,11 +33,11 @@ pub struct Pace {
     pub soak: Option<DurationOrZero>,
     /// How many nodes of the whole cluster may be unhealthy. While more nodes are unhealthy, the plan starts no node. A node is
     /// unhealthy if it is not Ready, or has memory, disk or PID pressure. The value is a number, or a percentage of all nodes,
-    /// rounded up: 10% of 25 nodes is 3 nodes. Default: 10%.
+    /// rounded up: 10% of 25 nodes is 3 nodes. The next node and the plan's nodes in maintenance do not count. Default: 10%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_unhealthy_nodes: Option<IntOrPercent>,
-    /// If true, the next node waits until the evicted pods are replaced: each affected workload must have as many available pods
-    /// as before. A pod is available when it has been Ready for minReadySeconds. Default: true.
+    /// If true, the next node waits until the evicted pods are replaced: each affected workload must have as many available pods as
+    /// before. A pod is available when it has been Ready for minReadySeconds. See docs/pace.md#replacements. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_replacements: Option<bool>,
     /// If true, a node waits while the cluster has no free capacity for its pods. The node waits only if the nodes in progress
@@ -44,15 +45,15 @@ pub struct Pace {
     /// true with order: Fastest.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_capacity: Option<bool>,
-    /// How the plan chooses the next node. Default: ByName.
+    /// How the plan chooses the next node. See docs/pace.md#many-nodes-at-once. Default: ByName.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order: Option<NodeOrder>,
     /// Tests the maintenance on a few nodes first, the canaries. The other nodes start only when the canaries have stayed healthy
-    /// for canary.soak. No default.
+    /// for canary.soak. The value {} turns this on. See docs/canaries.md. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub canary: Option<Canary>,
     /// If true, the plan may maintain the only control-plane node, or one of only two etcd members. The API server is down during
-    /// the maintenance of that node. Default: false.
+    /// the maintenance of that node. See docs/gates.md#control-planes. Default: false.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allow_control_plane_outage: Option<bool>,
 }
@@ -60,7 +61,7 @@ pub struct Pace {
 /// Which node is next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum NodeOrder {
-    /// Follow the order of nodes.names. With nodes.selector, sort the nodes by name.
+    /// Follow the order of nodes.names. With nodes.selector, sort the nodes by name. Nodes with the primary of a database go last.
     ByName,
     /// Choose the node that PodDisruptionBudgets allow to be drained soonest. A replacement pod that starts normally delays only
     /// the nodes with pods of its own workload.

@@ -6,7 +6,8 @@ use super::{NodeStage, condition};
 reasons! {
     /// The reason of a problem that is no wait, stall, warning or impact.
     ProblemReason {
-        /// A node is unhealthy after its maintenance. If that lasts, the reason becomes `WatchedNodeUnhealthy`.
+        /// A pod crashes after the reboot of its node, or a watched node has become unhealthy. If that lasts, it becomes the error
+        /// `WatchedNodeUnhealthy`, and goes to the chat. See docs/failures.md#the-watch.
         NodeUnhealthy,
         /// A standing plan keeps nodes cordoned, as its spec says.
         KeptOut,
@@ -14,13 +15,15 @@ reasons! {
         LeftCordoned,
         /// kured has cordoned nodes, and no longer runs.
         CordonedByKured,
-        /// The run has evicted pods that had not finished their work.
+        /// The run has evicted pods that run to completion, such as those of a Job, before they had finished. The warning stays
+        /// until the next run.
         WorkCutOff,
-        /// Since the run, all replicas of a workload are on one node.
+        /// At the end of the run, all replicas of a workload were on one node. In a repeating plan, the warning ends when they have
+        /// spread.
         ReplicasShareNode,
         /// The plan is paused.
         Suspended,
-        /// The plan is being deleted, and waits for nodes or Jobs.
+        /// The plan is being deleted, and waits for its nodes or Jobs.
         Deleting,
     }
 }

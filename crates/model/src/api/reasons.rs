@@ -29,11 +29,12 @@ pub enum RemedyKind {
     Other,
 }
 
+/// Declares an enum of reasons. The comment of each value is its entry in the manual, which `make docs` writes.
 macro_rules! reasons {
-    ($(#[$doc:meta])* $name:ident { $($(#[$variant_doc:meta])* $variant:ident,)* }) => {
+    ($(#[$doc:meta])* $name:ident { $($(#[doc = $meaning:literal])+ $variant:ident,)* }) => {
         $(#[$doc])*
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum $name { $($(#[$variant_doc])* $variant,)* }
+        pub enum $name { $($(#[doc = $meaning])+ $variant,)* }
 
         impl $name {
             /// All values, in order of precedence.
@@ -49,6 +50,13 @@ macro_rules! reasons {
             #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$variant => stringify!($variant),)* }
+            }
+
+            /// Returns the comment of the value.
+            #[doc(hidden)]
+            #[must_use]
+            pub const fn meaning(self) -> &'static str {
+                match self { $(Self::$variant => concat!($($meaning),+),)* }
             }
         }
 
@@ -84,37 +92,37 @@ reasons! {
         AwaitingOrder,
         /// The controller has no permission to evict the pod.
         Forbidden,
-        /// The budget never allows an eviction, and the plan moves the pod with an extra replica.
+        /// The PDB never allows an eviction, and the plan moves the pod with an extra replica.
         AwaitingSurge,
-        /// Several budgets select the pod, and the API server refuses its eviction (500).
+        /// Several PDBs select the pod, and the API server refuses its eviction (500).
         MultipleBudgets,
-        /// The budget never allows an eviction, and an operator moves the pod when it notices the drain.
+        /// The PDB never allows an eviction, and an operator moves the pod when it notices the drain.
         AwaitingOperator,
-        /// The disruption controller cannot compute the budget.
+        /// The disruption controller cannot compute the PDB.
         BudgetSyncFailed,
-        /// The budget can never allow an eviction, even when all pods are healthy.
+        /// The PDB can never allow an eviction, even when all pods are healthy.
         BudgetNeverAllows,
-        /// No pod of the budget has a controller that wants pods, so the budget expects none and allows no eviction.
+        /// No pod of the PDB has a controller that wants pods, so the PDB expects none and allows no eviction.
         BudgetCountsNone,
         /// The pod would be created again on the same node, or find no other node.
         ReturnsToNode,
         /// The owner wants fewer pods than there are, and will delete some.
         OwnerScalingDown,
-        /// The disruption controller has not updated the budget's status for 30 s.
+        /// The disruption controller has not updated the PDB's status for 30 s.
         BudgetStale,
-        /// The budget allows an eviction only because an owner has lost all its pods and no longer counts.
+        /// The PDB allows an eviction only because an owner has lost all its pods and no longer counts.
         BudgetShrunk,
         /// An owner has fewer pods than it wants, and creates none.
         ReplacementMissing,
         /// The scheduler finds no node for a replacement.
         ReplacementPending,
-        /// Pods of the budget are not Ready, although they were created more than 10 minutes ago.
+        /// Pods of the PDB are not Ready, although they were created more than 10 minutes ago.
         BudgetUnhealthy,
-        /// The budget allows no eviction now, because pods are being replaced or are starting.
+        /// The PDB allows no eviction now, because pods are being replaced or are starting.
         BudgetExhausted,
-        /// The API server refused the eviction because of the budget's status (403, cause DisruptionBudget).
+        /// The API server refused the eviction because of the PDB's status (403, cause DisruptionBudget).
         BudgetRefused,
-        /// No budget holds the pod, and the plan waits until the replacement for another pod of its owner is Ready.
+        /// No PDB holds the pod, and the plan waits until the replacement for another pod of its owner is Ready.
         AwaitingReplacement,
         /// The pod has ended, and finalizers keep its object.
         FinalizerHolds,
@@ -177,7 +185,7 @@ impl Reason {
 reasons! {
     /// Why a node is in its phase.
     NodeReason {
-        /// The plan only checks its nodes, and this one could be drained.
+        /// The node could be drained, but the plan is only a dry run (`preflightOnly`).
         PreflightOnly,
         /// No window is open.
         AwaitingWindow,
@@ -187,7 +195,7 @@ reasons! {
         AwaitingHealth,
         /// Owners of evicted pods have fewer available pods than before.
         AwaitingReplacements,
-        /// Pods of the node would find no room before the nodes in progress are back.
+        /// Pods of the node would find no free capacity before the nodes in progress are back.
         AwaitingCapacity,
         /// The previous node has been done for less than pace.soak.
         AwaitingSoak,
@@ -195,17 +203,17 @@ reasons! {
         AwaitingCheck,
         /// Another plan with the same check has a node in progress, or has waited longer.
         AwaitingOtherPlan,
-        /// A Job for this node or for an earlier one has not ended.
+        /// A Job for this node has not ended. See docs/maintenance.md#run-jobs.
         AwaitingJob,
-        /// The canaries have not stayed well for pace.canary.soak yet.
+        /// The canaries have not stayed healthy for pace.canary.soak yet.
         AwaitingCanary,
         /// In an upgrade the control-plane nodes go first.
         AwaitingControlPlane,
-        /// A control-plane node waits until the other ones have shown that they are alive.
+        /// The other control-plane nodes must first show that they are alive. See docs/gates.md#control-planes.
         AwaitingMembers,
         /// The clocks of the controller and of the API server are minutes apart.
         ClockSkew,
-        /// A budget over DaemonSet pods would have too few Ready pods without this node.
+        /// A PDB over DaemonSet pods would have too few Ready pods without this node.
         AwaitingDaemonSet,
         /// The condition, taint or label of the node has not held for as long as nodes.when asks.
         AwaitingSignal,
@@ -219,55 +227,65 @@ reasons! {
         ClaimedByOther,
         /// Somebody else has cordoned the node, and nodes.whenCordoned is Skip.
         CordonedByOther,
-        /// As many nodes are in progress as the plan, or the controller, allows.
+        /// The plan already works on as many nodes as `pace.maxConcurrentNodes` allows. The reason also appears for a moment while
+        /// the plan asks the API server about the node's pods.
         AwaitingSlot,
         /// Nodes with another value of pace.topologyKey are finished first.
         AwaitingDomain,
         /// Another control-plane node is unhealthy, in progress or missing, or there is no other.
         ControlPlaneAtRisk,
-        /// The API server refuses to cordon the node.
+        /// The API server refuses to cordon the node. The message quotes the cause, such as an admission policy or a missing RBAC
+        /// right. The plan tries again every few seconds. `drain` fails the node if the server keeps denying the cordon for 3 s.
         CordonRefused,
-        /// All pods have left the node, and volumes are still attached to it.
+        /// The pods are gone, but volumes are still attached to the node. See docs/fields.md#after-the-drain.
         VolumesAttached,
-        /// All pods have left the node, and the replacement of one may still be scheduled to it.
+        /// An evicted pod tolerates the cordon, and its replacement has no node yet. See
+        /// docs/blocked-pods.md#pods-that-tolerate-the-cordon.
         PodsMayReturn,
-        /// Pods have arrived on the cordoned node since it was empty.
+        /// New pods have arrived on the node after its drain. See docs/blocked-pods.md#pods-that-tolerate-the-cordon.
         PodsArrived,
-        /// The empty node waits until load balancers have dropped it.
+        /// The node is empty. The plan gives load balancers time to remove it (`afterDrain.leaveLoadBalancers`). See
+        /// docs/gates.md#autoscalers-and-load-balancers.
         LeavingLoadBalancers,
-        /// The node is Ready after its maintenance, and its DaemonSet pods, static pods or devices are not.
+        /// The node is Ready after its maintenance, but not back. See docs/failures.md#when-a-node-is-back.
         AwaitingNodePods,
-        /// The node still has its signal after a reboot or another maintenance.
+        /// The node has rebooted or was maintained, and the plan waits until its signal has cleared. See
+        /// docs/standing-plans.md#no-node-is-repaired-in-a-loop.
         AwaitingRecovery,
-        /// The node has reached its deadline, and the pods that are left are being deleted.
+        /// The node has reached its deadline, and the plan deletes the remaining pods (`onNodeTimeout: DeletePods`). See
+        /// docs/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
         DeletingPods,
-        /// The kubelet had afterDrain.kubeletVersion already, or a newer version. Or a retry has found the node healthy, with nothing to do.
+        /// The kubelet already had `afterDrain.kubeletVersion` or a newer version, or a retry has found no work. A dry run lists
+        /// the node as `Pending`. See docs/maintenance.md#upgrade-to-a-version.
         UpToDate,
-        /// The condition or taint of the node has come back after its repair, so the node was drained and stays cordoned.
+        /// The fault of the node has come back within 24 hours of its repair. See
+        /// docs/standing-plans.md#no-node-is-repaired-in-a-loop.
         SignalReturned,
-        /// The node was deleted.
+        /// The Node object was deleted. See docs/failures.md#the-node-object-is-deleted.
         NodeGone,
-        /// Somebody uncordoned the node while it was being drained, or before its maintenance had begun.
+        /// Somebody has uncordoned the node. See docs/operations.md#uncordon-one-node.
         UncordonedByHand,
-        /// The node was not empty at its deadline.
+        /// The node was not empty after `timeouts.node`, or when the plan reached `timeouts.plan`.
         TimedOut,
-        /// The maintenance of the node had not ended at its deadline.
+        /// After `timeouts.maintenance`, the maintenance had not happened, or the node or one of its pods was not Ready. This ends
+        /// the plan. See docs/maintenance.md.
         MaintenanceTimedOut,
-        /// The Job before the drain has failed. The node was not cordoned.
+        /// The Job before the drain has failed. The node was not cordoned. See docs/maintenance.md#the-three-jobs.
         JobFailed,
-        /// The Job for the maintenance, or the one after it, has failed.
+        /// The Job `jobs.maintenance` or `jobs.afterReturn` has failed, or the node has rebooted late. This ends the plan. See
+        /// docs/maintenance.md#reboot-or-upgrade-the-node-in-a-job.
         MaintenanceJobFailed,
-        /// The canary had not stayed well for pace.canary.soak at its deadline.
+        /// The node went first as a canary, and has not stayed healthy. This ends the plan. See docs/canaries.md.
         CanaryFailed,
-        /// The plan ended before the node was started.
+        /// The plan ended before the node had its turn. You find this reason in the message of the condition `Ready`.
         PlanEnded,
-        /// Another node is unhealthy after its maintenance, or has failed.
+        /// Another node is unhealthy after its maintenance, or has failed. See docs/failures.md#after-a-failed-maintenance.
         AwaitingEarlierNode,
-        /// The reboot component has declined the order, because the machine needs no reboot.
+        /// The reboot component has declined the request, because the machine needs no reboot. Set `afterDrain.reboot: Always`.
         RebootDeclined,
-        /// The node was back, and then unhealthy for timeouts.maintenance. Or it was unhealthy, and booted again without a request.
+        /// The node was back, and has not passed its watch. This ends the plan. See docs/failures.md#the-watch.
         FailedAfterReturn,
-        /// The plan has withdrawn its request, because a lock held the reboot or no container of the Job started.
+        /// The plan has withdrawn its request. See docs/failures.md#after-a-failed-maintenance.
         MaintenanceNotBegun,
     }
 }
@@ -314,19 +332,20 @@ impl NodeReason {
 reasons! {
     /// Why a plan can do nothing at all: the reason of its condition `Stalled`, unless it has failed.
     StallReason {
-        /// The spec makes no sense.
+        /// The spec is invalid. The message says what to correct.
         InvalidSpec,
         /// The spec names nodes that do not exist.
         NodesMissing,
         /// The plan selects no node.
         NoNodes,
-        /// The plan selects more nodes than a status can hold.
+        /// The plan selects more nodes than its status can hold.
         TooManyNodes,
         /// No node is in progress, and all others have pods that cannot be evicted.
         AllBlocked,
-        /// The maintenance of a node has failed.
+        /// The maintenance of a node has failed. See docs/failures.md#after-a-failed-maintenance.
         NodeNotBack,
-        /// More nodes have a condition or a taint of nodes.when than nodes.maxSignalled allows.
+        /// More nodes have a condition or a taint of `nodes.when` than `nodes.maxSignalled` allows. See
+        /// docs/standing-plans.md#too-many-signals-stop-the-plan.
         TooManySignals,
     }
 }
@@ -334,85 +353,113 @@ reasons! {
 reasons! {
     /// A risk that a plan takes in order to go on.
     WarningReason {
-        /// Workers are upgraded before a control-plane node.
+        /// The plan upgrades workers before one of its control-plane nodes. Suspend the plan if the upgrade is to a new minor
+        /// version.
         VersionSkew,
-        /// A budget over DaemonSet pods could never allow one node, and the plan takes one.
+        /// A PDB for DaemonSet pods never allows a pod to be down. The plan still takes the nodes of these pods, one at a time. See
+        /// docs/gates.md#pdbs-for-daemonset-pods.
         DaemonSetBudgetExceeded,
-        /// The eviction of a pod ends its Job for good.
+        /// An eviction makes a Job fail permanently. See docs/blocked-pods.md#jobs-without-a-retry.
         JobFails,
-        /// With `pods.surge: Singletons`, the only pod of a Deployment is evicted, because an extra replica does not help.
+        /// The plan evicts the only pod of a Deployment despite `pods.surge: Singletons`, because an extra replica does not help.
+        /// See docs/blocked-pods.md#move-a-pod-without-downtime.
         SingletonEvicted,
-        /// `kubectl drainplan drain` leaves a pod on its node that has come back.
+        /// The replacement of an evicted pod started on the drained node, and stays there. Only `kubectl drainplan drain` gives
+        /// this warning. See docs/blocked-pods.md#pods-that-tolerate-the-cordon.
         PodCameBack,
-        /// More nodes are in progress than the cluster can spare, and `pace.awaitCapacity` is not set.
+        /// So many nodes are in progress that the other nodes lack free capacity for the evicted pods. Set `pace.awaitCapacity`.
+        /// See docs/pace.md#many-nodes-at-once.
         CapacityExceeded,
-        /// A pod needs something that drainplan cannot count, such as resource claims, so its replacement may find no node.
+        /// drainplan cannot predict where some pods fit, so the plan takes their nodes one at a time. See
+        /// docs/pace.md#pods-that-drainplan-cannot-place.
         CapacityUnknown,
-        /// The plan takes a node that an earlier plan has left cordoned after a failed maintenance.
+        /// The plan takes a node that was kept cordoned after a failed or unfinished maintenance. The message says whether it will
+        /// lift that cordon.
         WasLeftCordoned,
-        /// The plan takes a node that another plan or `kubectl drainplan drain` keeps cordoned.
+        /// The plan takes a node that another plan or `drain` keeps cordoned. The message says whether it will lift that cordon.
+        /// See docs/operations.md#who-lifts-a-cordon.
         WasKeptCordoned,
-        /// A node has rebooted more than once in one maintenance.
+        /// A node has rebooted more than once in one maintenance. Check that only one tool reboots it, and that it does not crash.
         RebootedAgain,
-        /// A schedule restricts the day of month and the day of week, so its window opens when either matches.
+        /// A schedule such as `0 22 1-7 * SAT` opens on the days 1 to 7, and also on every Saturday. For the first Saturday, write
+        /// `0 22 * * SAT#1`. See docs/windows.md#rules-for-schedules.
         ScheduleMatchesEitherDay,
-        /// `pace.maxConcurrentNodes` is more than a plan can have in progress.
+        /// `pace.maxConcurrentNodes` allows more than 200 nodes, or more than the controller does. See
+        /// docs/chart.md#the-limit-of-cordoned-nodes.
         ConcurrencyLimited,
-        /// The nodes of an upgrade have different versions, and the plan has no `afterDrain.kubeletVersion`.
+        /// The nodes have different kubelet versions at the start of an upgrade. Set `afterDrain.kubeletVersion`. See
+        /// docs/maintenance.md#upgrade-to-a-version.
         VersionsDiffer,
-        /// Nodes have a newer version than `afterDrain.kubeletVersion`.
+        /// A node has a newer version than `afterDrain.kubeletVersion`.
         NewerVersion,
-        /// Nodes that match the selector have joined since the start of the run.
+        /// New nodes that match the selector joined during the run, and the run ended without them. Check whether they came from an
+        /// old image. The warning leaves out nodes that have the version in `afterDrain.kubeletVersion`, and the new nodes of a
+        /// standing plan or of a plan with `waitFor: Deletion`.
         NodesAddedLater,
-        /// The plan maintains a node for the third time within 24 hours.
+        /// A repeating plan maintains a node for the third time within 24 hours. The usual cause is that the maintenance does not
+        /// remove the label that selects the node. A plan keeps this count for up to 100 nodes.
         MaintainedAgain,
-        /// A template reaches its host, and does not say whether its Job runs on the drained node.
+        /// A Job template has access to its host, but does not say on which node the Job must run. See
+        /// docs/maintenance.md#run-jobs.
         JobRunsElsewhere,
-        /// The plan maintains a node that somebody else has cordoned.
+        /// The plan maintains a node that somebody else has cordoned. See docs/fields.md#nodes-and-maxfailednodes.
         CordonedByOther,
-        /// A canary was deleted before it had passed.
+        /// A canary was deleted before it had passed. See docs/canaries.md.
         CanaryLost,
-        /// The condition or taint of a node has come back after its repair.
+        /// The condition or taint that reports a fault has returned after the repair. See
+        /// docs/standing-plans.md#no-node-is-repaired-in-a-loop.
         SignalReturned,
-        /// A node has its label or its old version after its maintenance.
+        /// After its maintenance, a node still has the label or the old version for which a standing plan took it. See
+        /// docs/standing-plans.md.
         NeedRemains,
-        /// New nodes need the plan run after run, probably because of their image.
+        /// New nodes have needed the plan in two runs in a row. Their image is probably out of date.
         NewNodesNeedPlan,
-        /// `nodes.maxSignalled` can never be exceeded.
+        /// `nodes.maxSignalled` allows all selected nodes to report a fault. A broken fault detector could therefore get all nodes
+        /// drained. Only a preflight gives this warning. See docs/standing-plans.md#too-many-signals-stop-the-plan.
         NoSignalLimit,
-        /// The run would end much sooner with `pace.order: Fastest`. This is a hint, and its event has the type Normal.
+        /// The run would end much sooner with `pace.order: Fastest`. This is only a hint, so its Event has the type Normal. See
+        /// docs/forecasts.md#forecast.
         FasterOrder,
-        /// Nodes would be blocked if the waiting plan ran now.
+        /// Nodes would be blocked if the waiting plan ran now. See docs/forecasts.md#a-waiting-plan-is-rehearsed.
         NodesWouldBlock,
-        /// The plan relies on the reboot component, which does not work on some of its nodes.
+        /// The plan relies on the reboot component, which does not work on the named nodes. Install or upgrade it, or check its
+        /// pods. See docs/chart.md#a-pod-of-the-component-is-not-ready.
         NoRebootAgent,
-        /// The plan waits for a label with the prefix of drainplan that drainplan does not set.
+        /// `nodes.when` or `matchLabels` has a label that begins with `drainplan.`, but that drainplan never sets, or
+        /// `reboot-required` without its prefix. Correct its spelling.
         UnknownLabel,
-        /// Nothing is known that would reboot the nodes. A tool of the user may do so.
+        /// drainplan knows of nothing that would reboot the nodes. A tool of yours may do so, so this warning changes no exit code.
         RebootUnknown,
-        /// A volume is attached to a node although no pod uses it, so the plan does not wait until it is detached.
+        /// A volume is attached to the node, but neither a pod nor the kubelet uses it. The plan does not wait for this volume. If
+        /// its VolumeAttachment stays, check the CSI driver.
         UnusedAttachment,
-        /// The window is too short to take a node out of its load balancers before their pods are evicted.
+        /// The window is shorter than `timeouts.node` and `afterDrain.leaveLoadBalancers` together, so pods do not wait for their
+        /// load balancers. See docs/gates.md#autoscalers-and-load-balancers.
         NoTimeForLoadBalancers,
-        /// A node has been unhealthy for two minutes after its boot, or for a minute during the watch after its maintenance.
+        /// A watched node has been unhealthy for a minute, or a node in maintenance for two minutes after its boot. See
+        /// docs/failures.md#the-watch.
         WatchedNodeUnhealthy,
-        /// The plan goes on although the maintenance of a node has failed.
+        /// The plan goes on despite a failed node. See docs/failures.md#after-a-failed-maintenance.
         FailurePassedOver,
-        /// The record on a selected node is unreadable or too long.
+        /// The annotation `drainplan.dev/maintenance` of a node is unreadable, or longer than 32 KiB. Check the node, and remove
+        /// the annotation.
         RecordUnreadable,
         /// A check of a waiting plan finds no object, may not read its objects, or has failed for ten minutes.
         CheckCannotPass,
         /// No selected node has the label in `pace.topologyKey`.
         UnknownTopologyKey,
-        /// An empty node starts again, because a wait has left too little time for its maintenance.
+        /// The gates of an empty node opened after half of `timeouts.maintenance`, so it starts again.
         StartedAgain,
         /// A node was deleted while it was unhealthy after its maintenance.
         NodeLost,
-        /// A workload has fewer Ready pods than before, ten minutes after the plan has finished its last node.
+        /// A workload has not recovered ten minutes after its last node. The warning ends when it does.
         WorkloadNotBack,
-        /// kured runs on nodes that the plan reboots. A repeating plan starts no node meanwhile.
+        /// kured runs on nodes that the plan reboots. A repeating plan starts no node meanwhile, so `status` shows an error. Remove
+        /// kured. Afterwards, the problem `CordonedByKured` names any node that it has left cordoned. See
+        /// docs/reboots.md#coming-from-kured.
         KuredRuns,
-        /// All nodes of a waiting plan have a newer version than `afterDrain.kubeletVersion`.
+        /// `afterDrain.kubeletVersion` of a waiting plan is older than the version of all selected nodes, so the plan does nothing.
+        /// Correct the version.
         VersionTooOld,
     }
 }
@@ -498,21 +545,23 @@ impl WarningReason {
 reasons! {
     /// What is wrong with a budget.
     Finding {
-        /// The budget can never allow an eviction, even when all pods are healthy.
+        /// The PDB can never allow an eviction, even when all pods are healthy. See docs/drain-stuck.md#common-mistakes.
         NeverAllows,
-        /// The disruption controller cannot compute the budget.
+        /// The disruption controller of Kubernetes cannot compute the status of the PDB, so the PDB allows no eviction.
         SyncFailed,
-        /// Another budget selects some of the same pods.
+        /// Another PDB selects some of the same pods. The API server refuses to evict these pods.
         Overlaps,
-        /// The budget selects no pod.
+        /// The PDB selects no pod.
         SelectsNothing,
-        /// None of its pods has a controller that wants pods, so the budget expects none and allows no eviction.
+        /// No selected pod belongs to a workload that wants at least one replica. The PDB then allows no eviction. See
+        /// docs/reasons.md#budgetcountsnone.
         CountsNone,
-        /// The budget's unhealthyPodEvictionPolicy does not allow evicting pods that are not Ready.
+        /// The PDB blocks the eviction of pods that are not Ready. `unhealthyPodEvictionPolicy: AlwaysAllow` would allow these
+        /// evictions.
         BlocksUnhealthy,
-        /// The disruption controller has not updated the budget's status for 30 s.
+        /// The disruption controller has not updated the status of the PDB. Check that kube-controller-manager is running.
         Stale,
-        /// The budget selects pods of Jobs, which end by themselves and have no scale.
+        /// The PDB selects pods of Jobs, which end by themselves.
         SelectsJobs,
     }
 }

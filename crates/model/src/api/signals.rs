@@ -34,7 +34,7 @@ pub(super) const NO_SIGNALS: &str =
 #[x_kube(validation = Rule::new("!has(self.status) || self.status in ['True', 'False', 'Unknown']").message(STATUS))]
 #[x_kube(validation = Rule::new("!has(self.condition) || !self.condition.matches('[=,]')").message(ONE_TYPE))]
 pub struct NodeSignal {
-    /// Type of a node condition, such as KernelDeadlock.
+    /// Type of a node condition, such as KernelDeadlock. The type Ready is refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317))]
     pub condition: Option<String>,
@@ -46,7 +46,8 @@ pub struct NodeSignal {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 128))]
     pub contains: Option<String>,
-    /// Key of a taint on the node. The effect of the taint does not matter.
+    /// Key of a taint on the node. The effect of the taint does not matter. The taints that Kubernetes puts on dead nodes are
+    /// refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317), transform = name_rules::label_key)]
     pub taint: Option<String>,

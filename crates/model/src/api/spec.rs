@@ -90,7 +90,7 @@ pub struct DrainPlanSpec {
     /// The nodes to drain. Set either selector or names.
     pub nodes: Nodes,
     /// Pauses the plan. While this field is true, the plan starts no node, evicts no pod and orders no maintenance. A node that
-    /// reaches its deadline because of the pause is Pending again. Default: false.
+    /// reaches its deadline because of the pause is Pending again. See docs/operations.md#stop-a-plan. Default: false.
     #[serde(default, skip_serializing_if = "is_false")]
     pub suspend: bool,
     /// If true, the plan only checks whether its nodes can be drained, and writes the result to the status. The plan cordons no
@@ -104,7 +104,7 @@ pub struct DrainPlanSpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pace: Option<Pace>,
     /// Maintenance windows. The plan starts nodes only while a window is open. onWindowEnd says what happens to a drain when the
-    /// window closes. Default: at any time.
+    /// window closes. See docs/windows.md#maintenance-windows. Default: at any time.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 20))]
     pub windows: Vec<Window>,
@@ -112,7 +112,8 @@ pub struct DrainPlanSpec {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 100))]
     pub exclusions: Vec<Exclusion>,
-    /// What to do with nodes that are being drained when a window ends or an exclusion begins. Default: Uncordon.
+    /// What to do with nodes that are being drained when a window ends or an exclusion begins. See
+    /// docs/windows.md#the-end-of-a-window. Default: Uncordon.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_window_end: Option<OnWindowEnd>,
     /// Time limits for the drain of a node, for its maintenance, for other waits, and for the whole plan.
@@ -123,8 +124,8 @@ pub struct DrainPlanSpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_node_timeout: Option<OnNodeTimeout>,
     /// How many nodes may fail before the plan gives up. For example, with 1 the second failed node ends the plan at once. The
-    /// value is a number, or a percentage of the selected nodes, rounded down. A failed maintenance always ends the plan,
-    /// whatever this field says. Default: 100%.
+    /// value is a number, or a percentage of the nodes of the run, rounded down. Even one failed node makes the result Failed. A
+    /// failed maintenance always ends the plan, whatever this field says. Default: 100%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_failed_nodes: Option<IntOrPercent>,
     /// Which pods may be evicted, in which order, and how.
@@ -161,11 +162,13 @@ pub struct Timeouts {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<PlanDuration>,
     /// How long the plan may be idle before its pending nodes fail. A plan is idle when no node is in progress and no node can
-    /// start, for example because a PodDisruptionBudget blocks each remaining node. Default: the value of timeouts.node.
+    /// start, for example because a PodDisruptionBudget blocks each remaining node. A value that you set must fit into each window.
+    /// See docs/gates.md#when-a-plan-idles. Default: the value of timeouts.node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub idle: Option<PlanDuration>,
-    /// How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not
-    /// react to the cordon within this time, the plan uncordons the node. Default: 5m.
+    /// How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not react
+    /// to the cordon within this time, the plan uncordons the node. See docs/blocked-pods.md#pods-that-their-operators-move.
+    /// Default: 5m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub operator: Option<PlanDuration>,
     /// How long deleted pods may take to terminate, counted from the deadline of their node. This field applies only with
@@ -177,10 +180,11 @@ pub struct Timeouts {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub maintenance: Option<PlanDuration>,
     /// How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the plan
-    /// fails. Default: 1h.
+    /// fails. Waits in several windows add up. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checks: Option<PlanDuration>,
-    /// How long the whole plan may take, counted from its start. No default.
+    /// How long the whole plan may take, counted from its start. In a plan that repeats, the limit applies to each run, and
+    /// includes the time between its windows. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub plan: Option<PlanDuration>,
 }
@@ -197,6 +201,7 @@ pub enum OnNodeTimeout {
     KeepCordoned,
     /// Delete the remaining pods, even if that violates their PodDisruptionBudgets. If the node still does not become empty,
     /// uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never
-    /// deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods.
+    /// deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods. See
+    /// docs/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
     DeletePods,
 }

@@ -280,7 +280,7 @@ pub struct NodeStatus {
     pub uid: String,
     /// Phase of the node.
     pub phase: NodePhase,
-    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/how-a-plan-works.md lists all stages.
+    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/gates.md lists all stages.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
     pub stage: Option<String>,

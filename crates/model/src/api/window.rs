@@ -22,8 +22,8 @@ pub struct Window {
     #[x_kube(validation = Rule::new(r"self.matches('^\\s*(([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+|@(hourly|daily|midnight|weekly|monthly|yearly|annually))\\s*$')")
         .message("must be five cron fields (minute, hour, day of month, month, day of week), such as 0 22 * * SAT"))]
     pub schedule: String,
-    /// How long the window stays open. A window of 6h lasts six real hours, even if daylight saving time begins or ends
-    /// meanwhile.
+    /// How long the window stays open. A window of 6h lasts six real hours, even if daylight saving time begins or ends meanwhile.
+    /// The value must be at least timeouts.node, except with onWindowEnd: Finish.
     pub duration: PlanDuration,
     /// IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -110,7 +110,8 @@ pub enum Repeat {
     /// Run once, and then end the plan.
     #[default]
     Once,
-    /// Start a new run each time a window opens, if the previous run has ended.
+    /// Start a new run each time a window opens, if the previous run has ended. This value needs windows with gaps between them,
+    /// and excludes KeepCordoned.
     EachWindow,
     /// Start a run whenever a node needs the plan. nodes.when and afterDrain.kubeletVersion say which nodes need the plan. If the
     /// plan has windows, a window must be open.
