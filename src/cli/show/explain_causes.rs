@@ -69,8 +69,7 @@ fn problem(reason: Reason, pods: &[&PodReport]) -> Option<Problem> {
     if let Some(step) = example.step.clone().filter(|step| !will_clear || step.command.is_some()) {
         message = message.with(remedies::for_pod(step, reason, namespace, &example.eviction.budgets, None));
     }
-    let severity =
-        if pods.iter().any(|pod| pod.is_held) { ProblemSeverity::Error } else { ProblemSeverity::Info };
+    let severity = if will_clear { ProblemSeverity::Info } else { ProblemSeverity::Error };
     let outlook = example.outlook.map(|outlook| format!(", {outlook:?}")).unwrap_or_default();
     Some(Problem::new(severity, reason, message).titled(format!("{summary} ({reason}{outlook})")).bounded())
 }

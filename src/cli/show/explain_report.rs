@@ -53,9 +53,6 @@ pub struct PodReport {
     pub outlook: Option<Outlook>,
     pub message: String,
     pub remedy: String,
-    /// Whether the pod waits for more than time.
-    #[serde(skip)]
-    pub is_held: bool,
     /// The message with its times.
     #[serde(skip)]
     pub said: Message,
@@ -121,14 +118,7 @@ impl ExplainReport {
                     wait.next_step().to_string(),
                 )
             });
-            // On a cordoned node, an operator has already had its chance to move the pod.
-            let is_cordoned =
-                pod.node.as_ref().and_then(|node| cluster.node(node)).is_some_and(|node| node.unschedulable);
-            let is_held = |wait: &Wait| {
-                if is_cordoned { wait.outlook != Outlook::WillClear } else { !wait.is_routine() }
-            };
             PodReport {
-                is_held: judgement.wait.as_ref().is_some_and(is_held),
                 said: judgement.wait.as_ref().map(|wait| wait.message.clone()).unwrap_or_default(),
                 step: judgement.wait.as_ref().map(Wait::next_step),
                 workload: workload_name(cluster, pod),
@@ -164,7 +154,7 @@ impl ExplainReport {
 
     /// Whether a pod waits for more than time.
     pub fn is_blocked(&self) -> bool {
-        self.pods.iter().any(|pod| pod.is_held)
+        self.pods.iter().any(|pod| pod.outlook.is_some_and(|outlook| outlook != Outlook::WillClear))
     }
 }
 

@@ -36,51 +36,6 @@ fn pods(cluster: &Cluster) -> Vec<Arc<Pod>> {
 }
 
 #[test]
-fn a_pod_that_its_operator_moves_blocks_only_on_a_cordoned_node() {
-    let owner = json!([{"apiVersion": "sql.example.dev/v1", "kind": "Cluster", "name": "db", "uid": "db", "controller": true}]);
-    let pod = |name: &str, node: &str, role: &str| {
-        json!({"apiVersion": "v1", "kind": "Pod", "spec": {"nodeName": node, "containers": [{"name": "db"}]},
-            "metadata": {"namespace": "shop", "name": name, "uid": name, "labels": {"role": role}, "ownerReferences": owner},
-            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
-    };
-    let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
-        "metadata": {"namespace": "shop", "name": "db", "uid": "budget", "ownerReferences": owner},
-        "spec": {"minAvailable": 1, "selector": {"matchLabels": {"role": "primary"}}},
-        "status": {"expectedPods": 1, "currentHealthy": 1, "desiredHealthy": 1, "disruptionsAllowed": 0}});
-    for is_cordoned in [false, true] {
-        let node = |name: &str, unschedulable: bool| {
-            json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "uid": name}, "spec": {"unschedulable": unschedulable},
-                "status": {"conditions": [{"type": "Ready", "status": "True"}]}})
-        };
-        let items = json!([
-            node("node-a", is_cordoned),
-            node("node-b", false),
-            pod("db-1", "node-a", "primary"),
-            pod("db-2", "node-b", "replica"),
-            budget
-        ]);
-        let mut files = Files::default();
-        files
-            .add_text("db.json", &json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string())
-            .unwrap();
-        let cluster = files.finish().0;
-        let report = ExplainReport::new(
-            &cluster,
-            &Memory::default(),
-            &pods(&cluster),
-            BTreeMap::new(),
-            NOW,
-            &PodPolicy::default(),
-        );
-        assert_eq!(
-            (report.pods[0].reason, report.is_blocked()),
-            (Some("AwaitingOperator"), is_cordoned),
-            "{report:#?}"
-        );
-    }
-}
-
-#[test]
 fn writes_budgets_as_json() {
     let (report, blocked) = budgets::report(&shop(), &Scope::All, NOW);
     assert!(blocked);

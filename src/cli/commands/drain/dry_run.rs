@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use crate::api::{DrainPlanSpec, PodPolicy, Problem, Wording};
+use crate::api::{DrainPlanSpec, Outlook, PodPolicy, Problem, Wording};
 use crate::cli::args::drain::DryRun;
 use crate::cli::args::{Format, Global};
 use crate::cli::read::live::Live;
@@ -69,7 +69,7 @@ pub async fn run(
         text.extend(lines.map(|(pod, report)| would_be_evicted(cluster, pod, report.reason, policy)));
         for node in nodes.iter().filter(|node| !without_room.iter().any(|problem| problem.is_on(node))) {
             let mut here = evicted().filter(|(pod, _)| pod.node.as_deref() == Some(node));
-            if here.all(|(_, report)| !report.is_held) {
+            if here.all(|(_, report)| report.outlook.is_none_or(|outlook| outlook == Outlook::WillClear)) {
                 text.extend(["node/", node, " drained ", note, "\n"]);
             }
         }
