@@ -53,6 +53,8 @@ pub struct Longhorn {
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Volume {
     claim: String,
+    /// The node that uses the volume.
+    attached_to: Option<String>,
     /// By node.
     replicas: BTreeMap<String, Replica>,
     /// The node whose replica is being copied away, and the end of that copy.
@@ -76,13 +78,14 @@ impl Longhorn {
     #[must_use]
     pub fn with_volume(mut self, claim: &str, nodes: &[impl AsRef<str>]) -> Self {
         let replicas = nodes.iter().map(|node| (node.as_ref().to_owned(), Replica::Healthy)).collect();
-        self.volumes.push(Volume { claim: claim.to_owned(), replicas, eviction: None });
+        self.volumes.push(Volume { claim: claim.to_owned(), attached_to: None, replicas, eviction: None });
         self
     }
 
     /// Lets replicas fail, rebuild and move.
     pub fn advance(&mut self, nodes: &Nodes, now: Timestamp) {
         for volume in &mut self.volumes {
+            volume.attach(nodes);
             volume.rebuild(nodes, now, self.copy_takes);
             volume.evict(self.policy, nodes, now, self.copy_takes);
         }
@@ -104,7 +107,7 @@ impl Longhorn {
             DrainPolicy::AlwaysAllow => false,
             DrainPolicy::BlockForEviction => true,
             DrainPolicy::AllowIfReplicaIsStopped => {
-                volume.is_attached(nodes) && !volume.has_twin(nodes, name)
+                volume.attached_to.is_some() && !volume.has_twin(nodes, name)
             }
             DrainPolicy::BlockIfContainsLastReplica | DrainPolicy::BlockForEvictionIfContainsLastReplica => {
                 !volume.has_twin(nodes, name)
@@ -114,8 +117,11 @@ impl Longhorn {
 }
 
 impl Volume {
-    fn is_attached(&self, nodes: &Nodes) -> bool {
-        nodes.values().any(|node| node.claims.contains(&self.claim))
+    /// A volume is detached from one node before it is attached to the next, however fast its pod is replaced.
+    fn attach(&mut self, nodes: &Nodes) {
+        let user =
+            nodes.iter().find(|(_, node)| node.claims.contains(&self.claim)).map(|(name, _)| name.clone());
+        self.attached_to = if self.attached_to.is_none() || self.attached_to == user { user } else { None };
     }
 
     /// Returns the nodes with a healthy replica.
@@ -130,7 +136,7 @@ impl Volume {
 
     /// A replica that is down while another one takes writes has to be rebuilt.
     fn rebuild(&mut self, nodes: &Nodes, now: Timestamp, takes: SignedDuration) {
-        if !self.is_attached(nodes) || !self.healthy(nodes).any(|(_, node)| node.runs) {
+        if self.attached_to.is_none() || !self.healthy(nodes).any(|(_, node)| node.runs) {
             return;
         }
         for (name, replica) in &mut self.replicas {
@@ -165,5 +171,28 @@ impl Volume {
             self.replicas.remove(from);
             self.replicas.insert(to.clone(), Replica::Healthy);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_last_replica_stops_only_while_its_volume_changes_nodes() {
+        let mut longhorn = Longhorn::new(DrainPolicy::AllowIfReplicaIsStopped, SignedDuration::ZERO)
+            .with_volume("data", &["a"]);
+        let protected = ["b", "b", "c", "c"].map(|user| {
+            let node = |name: &str| StorageNode {
+                is_cordoned: name == "a",
+                runs: true,
+                has_budget: true,
+                claims: Vec::from_iter((name == user).then(|| "data".to_owned())),
+            };
+            let nodes = Nodes::from(["a", "b", "c"].map(|name| (name.to_owned(), node(name))));
+            longhorn.advance(&nodes, Timestamp::UNIX_EPOCH);
+            longhorn.protects(&nodes, "a")
+        });
+        assert_eq!(protected, [true, true, false, true]);
     }
 }

@@ -139,7 +139,7 @@ fn a_change_of_the_spec_ends_the_pause_after_a_run_that_was_cut_short() {
 fn the_drain_policy_decides_about_the_node_with_the_last_replica() {
     for (policy, claim, is_done) in [
         (DrainPolicy::BlockIfContainsLastReplica, "detached", false),
-        (DrainPolicy::AllowIfReplicaIsStopped, CLAIM, false),
+        (DrainPolicy::AllowIfReplicaIsStopped, CLAIM, true),
         (DrainPolicy::AllowIfReplicaIsStopped, "detached", true),
         (DrainPolicy::AlwaysAllow, CLAIM, true),
         (DrainPolicy::BlockForEviction, CLAIM, true),
