@@ -126,23 +126,27 @@ pub fn stop_before_retry(
     (
         failed_with(&node.name, update),
         compose!(
-            "the node failed at {} with this cause: {}. It is back on its earlier version, and still cordoned. {}. No other node \
-             starts, because it might get the same update",
+            "the node is back on its earlier version, and still cordoned. {}. No other node starts, because it might get the same \
+             update. The cause of the failure at {} was: {}",
+            health,
             node.failed_at.0,
-            node.cause,
-            health
+            node.cause
         ),
     )
 }
 
-/// Returns the summary and the text about a node that is in service again with its earlier version.
-pub fn stop_after_rollback(node: &StoppingNode, update: Option<&str>) -> (String, Message) {
+/// Returns the summary and the text about a node that is in service again with its earlier version. `updated` are the nodes
+/// that run the update.
+pub fn stop_after_rollback(node: &StoppingNode, update: Option<&str>, updated: &[&str]) -> (String, Message) {
+    let running = (!updated.is_empty())
+        .then(|| format!(". {} already {} the update", list(updated), plural(updated.len(), "runs", "run")));
     let StoppingNode { name, cause, .. } = node;
     (
         format!("other nodes may still get {}", update.unwrap_or("the update")),
         compose!(
-            "node {name} is back on its earlier version. It failed with the update at {}, with this cause: {cause}",
-            node.failed_at.0
+            "node {name} is back on its earlier version. It failed with the update at {}, with this cause: {cause}{}",
+            node.failed_at.0,
+            running
         ),
     )
 }

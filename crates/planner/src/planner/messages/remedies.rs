@@ -180,7 +180,7 @@ pub fn end_stop(
             )]
         }
         (_, Some(plan)) if needs_only_retry => {
-            vec![Remedy::run("to return only this node to service", retry(plan))]
+            vec![Remedy::run("to return only this node to service once it is healthy", retry(plan))]
         }
         (_, Some(plan)) => vec![
             Remedy::run("correct the cause, and then retry the node", retry(plan)),

@@ -460,24 +460,45 @@ impl ComingPlan<'_> {
     fn blocker_of_turn(&self, status: &DrainPlanStatus, is_listed: bool) -> Option<Blocker> {
         let slot = NodeReason::AwaitingSlot.as_str();
         let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).count();
-        let (reason, message) =
-            match status.waiting_for.as_ref().filter(|next| next.reason != NodeReason::Blocked.as_str()) {
-                // The wait for a slot that the plan uses itself is no problem, and its finished sentence may have a command.
-                Some(next) if next.reason == slot && status.problems.is_some() && in_progress > 0 => {
-                    (slot, said(status, slot, &messages::awaiting_slot(in_progress)))
-                }
-                Some(next) => (&*next.reason, said(status, &next.reason, &next.message)),
-                None if in_progress > 0 && !is_listed => (
-                    slot,
-                    compose!(
-                        "plan {} has other nodes in progress, and its run does not have this one",
-                        self.name()
-                    ),
+        let (reason, message) = match status
+            .waiting_for
+            .as_ref()
+            .filter(|next| next.reason != NodeReason::Blocked.as_str())
+        {
+            // A higher limit would be the wrong answer to a node that its maintenance has broken.
+            Some(next)
+                if next.reason == slot
+                    && let Some(node) = unhealthy_node(status) =>
+            {
+                (slot, compose!("not started yet, because node {node} is unhealthy after its maintenance"))
+            }
+            // The wait for a slot that the plan uses itself is no problem, and its finished sentence may have a command.
+            Some(next) if next.reason == slot && status.problems.is_some() && in_progress > 0 => {
+                (slot, said(status, slot, &messages::awaiting_slot(in_progress)))
+            }
+            Some(next) => (&*next.reason, said(status, &next.reason, &next.message)),
+            None if in_progress > 0 && !is_listed => (
+                slot,
+                compose!(
+                    "plan {} has other nodes in progress, and its run does not have this one",
+                    self.name()
                 ),
-                None => return None,
-            };
+            ),
+            None => return None,
+        };
         Some(Blocker::of(reason, Problem::info(reason, message)))
     }
+}
+
+/// Returns a node in maintenance that lacks something since its work.
+fn unhealthy_node(status: &DrainPlanStatus) -> Option<&str> {
+    let problems = status.problems().iter();
+    let unhealthy = problems
+        .filter(|it| it.has(WarningReason::WatchedNodeUnhealthy) || it.has(ProblemReason::NodeUnhealthy));
+    let is_in_maintenance = |name: &&String| {
+        status.nodes.iter().any(|it| it.name == **name && it.phase == NodePhase::Maintenance)
+    };
+    unhealthy.flat_map(|it| &it.nodes).find(is_in_maintenance).map(String::as_str)
 }
 
 /// Returns the message of a reason with its parts. An earlier controller has written only the finished one.

@@ -396,7 +396,7 @@ impl NodeRecord {
 
     /// Whether the node runs a version again that this work had replaced.
     pub fn went_back(&self, node: &Node) -> bool {
-        self.after.as_ref().is_some_and(|after| self.before.are_back(after, node))
+        self.after.as_ref().is_some_and(|after| self.before.are_on(after, node))
     }
 
     /// Whether the failed node came back after its deadline with the same kernel. Earlier releases have not stored that.
@@ -410,7 +410,7 @@ impl NodeRecord {
     /// Whether the node runs the kernel or the kubelet again that it had before its last failure.
     pub fn is_rolled_back(&self, node: &Node) -> bool {
         self.last_failure.as_ref().is_some_and(|last| match &last.after {
-            Some(after) => last.before.are_back(after, node),
+            Some(after) => last.before.are_on(after, node),
             None => !last.before.kernel.is_empty() && last.before.kernel == short(&node.kernel_version),
         })
     }
@@ -434,11 +434,11 @@ impl Versions {
         Self { kernel: short(&node.kernel_version), kubelet: short(&node.kubelet_version) }
     }
 
-    /// Whether a node has one of these versions again, although an update had replaced it.
-    pub fn are_back(&self, updated: &Self, node: &Node) -> bool {
+    /// Whether a node runs these versions rather than the other ones, in a part in which the two differ.
+    pub fn are_on(&self, other: &Self, node: &Node) -> bool {
         let now = Self::of(node);
-        (self.kernel != updated.kernel && self.kernel == now.kernel)
-            || (self.kubelet != updated.kubelet && self.kubelet == now.kubelet)
+        (self.kernel != other.kernel && self.kernel == now.kernel)
+            || (self.kubelet != other.kubelet && self.kubelet == now.kubelet)
     }
 }
 

@@ -7,14 +7,17 @@ use crate::api::{
     Outlook, PlanPhase, Problem, ProblemReason, Reason, RemedyKind, StallReason, StopEnd, StoppingNode,
     WaitingPod,
 };
+use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stop;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::{checks, control_plane};
 use crate::planner::messages::{self, remedies};
+use crate::planner::needs::selection::selects;
 use crate::planner::node_record::health::Health;
 use crate::planner::report::blockers::is_still_held;
 use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::record::LastFailure;
 
 /// Returns the failed nodes that a plan waits for.
 pub fn stops(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Problem> {
@@ -34,7 +37,7 @@ fn of_stop(draft: &PlanDraft<'_>, ctx: &Context<'_>, stop: &Stop, failed: &Stopp
             messages::stop_after_late_return(failed)
         }
         Some(StopEnd::Acceptance) if !ctx.came_back_late(name) => {
-            messages::stop_after_rollback(failed, update.as_deref())
+            messages::stop_after_rollback(failed, update.as_deref(), &updated_nodes(draft, ctx, last))
         }
         Some(StopEnd::Retry) if failed.retried_by.is_none() && ctx.has_lost_update(name) => {
             messages::stop_before_retry(failed, update.as_deref(), lack.as_ref())
@@ -46,6 +49,13 @@ fn of_stop(draft: &PlanDraft<'_>, ctx: &Context<'_>, stop: &Stop, failed: &Stopp
     let message = log.chain(&stop.hold.message.remedies).cloned().fold(message, Message::with);
     let since = Some(failed.failed_at.clone());
     Problem { since, summary, ..Problem::error(StallReason::NodeNotBack.as_str(), message) }.on([name])
+}
+
+/// Returns the nodes of the plan that run the update with which another one has failed.
+fn updated_nodes<'c>(draft: &PlanDraft<'_>, ctx: &Context<'c>, last: Option<&LastFailure>) -> Vec<&'c str> {
+    let Some(LastFailure { before, after: Some(after), .. }) = last else { return Vec::new() };
+    let has_update = |node: &Node| after.are_on(before, node) && selects(&draft.plan.spec.nodes, node);
+    ctx.cluster.nodes().filter(|node| has_update(node)).map(|node| &*node.name).collect()
 }
 
 /// Whether a run has failed, and its cause is not known to have ended.
