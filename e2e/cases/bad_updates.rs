@@ -131,9 +131,8 @@ async fn one_retry_ends_the_stop_after_a_power_cut(env: CaseEnv) -> Result<()> {
     plan.delete().await?;
     plan.gone(TIMEOUT).await?;
     label(&env, &all[0], names::REBOOT_REQUIRED, Some("true")).await?;
-    answers(&env, "status", 3, &["1 node needs a reboot", "no repeating plan for reboots exists"])
-        .await
-        .map(drop)
+    // The nodes of an earlier case may need a reboot too.
+    answers(&env, "status", 3, &[&all[0], "no repeating plan for reboots exists"]).await.map(drop)
 }
 
 /// Deletes the plan. The uncordon ends its wait for the last reboot.
