@@ -121,8 +121,9 @@ spec:
                     type: string
                   waitFor:
                     description: |-
-                      The maintenance to wait for on each empty node. This field does not cause the maintenance: a Job, the reboot agent or your
-                      own tool has to do the work. During the maintenance, the node has the label drainplan.dev/state=drained. Default: Nothing.
+                      The maintenance to wait for on each empty node. This field does not cause the maintenance: a Job, the reboot component or
+                      your own tool has to do the work. During the maintenance, the node has the label drainplan.dev/state=drained. Default:
+                      Nothing.
 
                       Possible enum values:
                        - `Nothing`: Wait for no maintenance. A node is done when it is empty.
@@ -371,7 +372,7 @@ spec:
                   afterReturn:
                     description: |-
                       Name of the CronJob whose Job runs after the maintenance, before the plan uncordons the node. The Job also runs when the
-                      plan gives up a node after beforeDrain, so that the Job can undo the preparation. If the Job fails, the plan ends. No
+                      plan gives up a node after beforeDrain, so that the Job can undo the preparation. If the Job fails, the run ends. No
                       default.
                     maxLength: 52
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -386,16 +387,16 @@ spec:
                   maintenance:
                     description: |-
                       Name of the CronJob whose Job runs when the node is empty. The Job's time counts toward timeouts.maintenance. If the Job
-                      fails, the plan ends. No default.
+                      fails, the run ends. No default.
                     maxLength: 52
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                 type: object
               maxFailedNodes:
                 description: |-
-                  How many nodes may fail before the plan gives up. For example, with 1 the second failed node ends the plan at once. The
-                  value is a number, or a percentage of the nodes of the run, rounded down. Even one failed node makes the result Failed. A
-                  failed maintenance always ends the plan, whatever this field says. Default: 100%.
+                  How many nodes may fail before the plan ends its run, which is one pass over its nodes. For example, with 1 the second
+                  failed node ends the run at once. The value is a number, or a percentage of the nodes of the run, rounded down. Even one
+                  failed node makes the result Failed. A failed maintenance always ends the run, whatever this field says. Default: 100%.
                 maxLength: 4
                 x-kubernetes-int-or-string: true
                 x-kubernetes-validations:
@@ -678,8 +679,8 @@ spec:
                         type: integer
                       soak:
                         description: |-
-                          How long each canary must stay healthy. The node, its DaemonSet pods and its static pods must stay Ready, and these pods
-                          must not restart. Default: 1h.
+                          How long each canary must stay healthy. The node, its DaemonSet pods and its static pods must stay Ready. A restart of one
+                          of these pods begins this time anew. Default: 1h.
                         maxLength: 20
                         type: string
                         x-kubernetes-validations:
@@ -713,7 +714,7 @@ spec:
                       How the plan chooses the next node. See docs/pace.md#many-nodes-at-once. Default: ByName.
 
                       Possible enum values:
-                       - `ByName`: Follow the order of nodes.names. With nodes.selector, sort the nodes by name. Nodes with the primary of a database go last.
+                       - `ByName`: Follow the order of nodes.names. With nodes.selector, sort the nodes by name, and take those with the primary of a database last.
                        - `Fastest`: Choose the node that PodDisruptionBudgets allow to be drained soonest. A replacement pod that starts normally delays only the nodes with pods of its own workload.
                     enum:
                     - ByName
@@ -1073,7 +1074,7 @@ spec:
                 properties:
                   checks:
                     description: |-
-                      How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the plan
+                      How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the run
                       fails. Waits in several windows add up. Default: 1h.
                     maxLength: 20
                     type: string
@@ -1112,7 +1113,7 @@ spec:
                   maintenance:
                     description: |-
                       How long the maintenance of one node may take, such as a reboot, counted from when the node is empty. afterDrain.waitFor
-                      says what ends the maintenance. If the maintenance takes longer, the plan fails. Default: 1h.
+                      says what ends the maintenance. If the maintenance takes longer, the run fails. Default: 1h.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1138,8 +1139,8 @@ spec:
                   operator:
                     description: |-
                       How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not react
-                      to the cordon within this time, the plan uncordons the node. See docs/blocked-pods.md#pods-that-their-operators-move.
-                      Default: 5m.
+                      to the cordon within this time, the plan uncordons the node. It tries the node up to three times, and waits longer each
+                      time. See docs/blocked-pods.md#pods-that-their-operators-move. Default: 5m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -2532,10 +2533,10 @@ spec:
 
                         Possible enum values:
                          - `Pending`: The node has not been started.
-                         - `Draining`: The node is cordoned and its pods are being evicted.
+                         - `Draining`: The plan cordons the node and evicts its pods.
                          - `Maintenance`: The node is empty, and the plan waits for its maintenance.
                          - `Done`: The node was drained, and its maintenance has ended. A node that already had afterDrain.kubeletVersion is Done without a drain.
-                         - `Failed`: The node was not drained, or its maintenance did not end in time. The reason says why.
+                         - `Failed`: The drain or the maintenance has failed, or the node broke afterwards. The reason says why.
                          - `Skipped`: The node was deleted before it was done, or somebody else has cordoned it (nodes.whenCordoned: Skip).
                          - `HandedOff`: Deprecated name of Maintenance.
                       enum:

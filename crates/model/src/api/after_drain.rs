@@ -24,8 +24,9 @@ pub struct AfterDrain {
     /// UnusedAttachment. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_volumes_detached: Option<bool>,
-    /// The maintenance to wait for on each empty node. This field does not cause the maintenance: a Job, the reboot agent or your
-    /// own tool has to do the work. During the maintenance, the node has the label drainplan.dev/state=drained. Default: Nothing.
+    /// The maintenance to wait for on each empty node. This field does not cause the maintenance: a Job, the reboot component or
+    /// your own tool has to do the work. During the maintenance, the node has the label drainplan.dev/state=drained. Default:
+    /// Nothing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wait_for: Option<WaitFor>,
     /// Which drained machines the reboot component reboots. This field needs waitFor: Reboot. Default: IfRequired.

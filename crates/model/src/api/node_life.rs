@@ -34,7 +34,7 @@ pub enum NodePhase {
     /// The node has not been started.
     #[default]
     Pending,
-    /// The node is cordoned and its pods are being evicted.
+    /// The plan cordons the node and evicts its pods.
     Draining,
     /// The node is empty, and the plan waits for its maintenance.
     #[serde(alias = "HandedOff")]
@@ -42,7 +42,7 @@ pub enum NodePhase {
     /// The node was drained, and its maintenance has ended. A node that already had afterDrain.kubeletVersion is Done without a
     /// drain.
     Done,
-    /// The node was not drained, or its maintenance did not end in time. The reason says why.
+    /// The drain or the maintenance has failed, or the node broke afterwards. The reason says why.
     Failed,
     /// The node was deleted before it was done, or somebody else has cordoned it (nodes.whenCordoned: Skip).
     Skipped,

@@ -61,7 +61,8 @@ pub struct Pace {
 /// Which node is next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum NodeOrder {
-    /// Follow the order of nodes.names. With nodes.selector, sort the nodes by name. Nodes with the primary of a database go last.
+    /// Follow the order of nodes.names. With nodes.selector, sort the nodes by name, and take those with the primary of a database
+    /// last.
     ByName,
     /// Choose the node that PodDisruptionBudgets allow to be drained soonest. A replacement pod that starts normally delays only
     /// the nodes with pods of its own workload.
@@ -76,8 +77,8 @@ pub struct Canary {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1, max = 50))]
     pub nodes: Option<i32>,
-    /// How long each canary must stay healthy. The node, its DaemonSet pods and its static pods must stay Ready, and these pods
-    /// must not restart. Default: 1h.
+    /// How long each canary must stay healthy. The node, its DaemonSet pods and its static pods must stay Ready. A restart of one
+    /// of these pods begins this time anew. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub soak: Option<DurationOrZero>,
 }

@@ -116,7 +116,8 @@ reasons! {
         ReplacementMissing,
         /// The scheduler finds no node for a replacement.
         ReplacementPending,
-        /// Pods of the PDB are not Ready, although they were created more than 10 minutes ago.
+        /// Pods of the PDB are broken. They are not Ready, and they have crashed, are older than 10 minutes, or are on a node that
+        /// is not Ready.
         BudgetUnhealthy,
         /// The PDB allows no eviction now, because pods are being replaced or are starting.
         BudgetExhausted,
@@ -201,9 +202,10 @@ reasons! {
         AwaitingSoak,
         /// A check does not pass, or has not passed for long enough.
         AwaitingCheck,
-        /// Another plan with the same check has a node in progress, or has waited longer.
+        /// Another plan goes first. See docs/gates.md#several-plans.
         AwaitingOtherPlan,
-        /// A Job for this node has not ended. See docs/maintenance.md#run-jobs.
+        /// A Job for this node or for an earlier one has not ended, or its template cannot be read. See
+        /// docs/maintenance.md#run-jobs.
         AwaitingJob,
         /// The canaries have not stayed healthy for pace.canary.soak yet.
         AwaitingCanary,
@@ -227,8 +229,8 @@ reasons! {
         ClaimedByOther,
         /// Somebody else has cordoned the node, and nodes.whenCordoned is Skip.
         CordonedByOther,
-        /// The plan already works on as many nodes as `pace.maxConcurrentNodes` allows. The reason also appears for a moment while
-        /// the plan asks the API server about the node's pods.
+        /// The node waits for its turn, usually because `pace.maxConcurrentNodes` nodes are in progress. The message names the
+        /// cause. See docs/gates.md#gates.
         AwaitingSlot,
         /// Nodes with another value of pace.topologyKey are finished first.
         AwaitingDomain,
@@ -268,14 +270,14 @@ reasons! {
         /// The node was not empty after `timeouts.node`, or when the plan reached `timeouts.plan`.
         TimedOut,
         /// After `timeouts.maintenance`, the maintenance had not happened, or the node or one of its pods was not Ready. This ends
-        /// the plan. See docs/maintenance.md.
+        /// the run. See docs/maintenance.md.
         MaintenanceTimedOut,
         /// The Job before the drain has failed. The node was not cordoned. See docs/maintenance.md#the-three-jobs.
         JobFailed,
-        /// The Job `jobs.maintenance` or `jobs.afterReturn` has failed, or the node has rebooted late. This ends the plan. See
+        /// The Job `jobs.maintenance` or `jobs.afterReturn` has failed, or the node has rebooted late. This ends the run. See
         /// docs/maintenance.md#reboot-or-upgrade-the-node-in-a-job.
         MaintenanceJobFailed,
-        /// The node went first as a canary, and has not stayed healthy. This ends the plan. See docs/canaries.md.
+        /// The node went first as a canary, and has not stayed healthy. This ends the run. See docs/canaries.md.
         CanaryFailed,
         /// The plan ended before the node had its turn. You find this reason in the message of the condition `Ready`.
         PlanEnded,
@@ -283,9 +285,10 @@ reasons! {
         AwaitingEarlierNode,
         /// The reboot component has declined the request, because the machine needs no reboot. Set `afterDrain.reboot: Always`.
         RebootDeclined,
-        /// The node was back, and has not passed its watch. This ends the plan. See docs/failures.md#the-watch.
+        /// The node was back, and has not passed its watch. This ends the run. See docs/failures.md#the-watch.
         FailedAfterReturn,
-        /// The plan has withdrawn its request. See docs/failures.md#after-a-failed-maintenance.
+        /// The maintenance had not begun at its deadline, for example because of a lock or a missing image. This counts as a failed
+        /// drain. See docs/failures.md#after-a-failure.
         MaintenanceNotBegun,
     }
 }
@@ -448,7 +451,8 @@ reasons! {
         CheckCannotPass,
         /// No selected node has the label in `pace.topologyKey`.
         UnknownTopologyKey,
-        /// The gates of an empty node opened after half of `timeouts.maintenance`, so it starts again.
+        /// An empty node has waited for more than half of `timeouts.maintenance` before its maintenance could begin, so the plan
+        /// takes it again. Raise the timeout if this happens often.
         StartedAgain,
         /// A node was deleted while it was unhealthy after its maintenance.
         NodeLost,

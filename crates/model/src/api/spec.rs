@@ -123,9 +123,9 @@ pub struct DrainPlanSpec {
     /// gets the phase Failed. Default: Uncordon; KeepCordoned if pods.whenBlocked is EvictOthers and repeat is not EachWindow.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_node_timeout: Option<OnNodeTimeout>,
-    /// How many nodes may fail before the plan gives up. For example, with 1 the second failed node ends the plan at once. The
-    /// value is a number, or a percentage of the nodes of the run, rounded down. Even one failed node makes the result Failed. A
-    /// failed maintenance always ends the plan, whatever this field says. Default: 100%.
+    /// How many nodes may fail before the plan ends its run, which is one pass over its nodes. For example, with 1 the second
+    /// failed node ends the run at once. The value is a number, or a percentage of the nodes of the run, rounded down. Even one
+    /// failed node makes the result Failed. A failed maintenance always ends the run, whatever this field says. Default: 100%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_failed_nodes: Option<IntOrPercent>,
     /// Which pods may be evicted, in which order, and how.
@@ -167,8 +167,8 @@ pub struct Timeouts {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub idle: Option<PlanDuration>,
     /// How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not react
-    /// to the cordon within this time, the plan uncordons the node. See docs/blocked-pods.md#pods-that-their-operators-move.
-    /// Default: 5m.
+    /// to the cordon within this time, the plan uncordons the node. It tries the node up to three times, and waits longer each
+    /// time. See docs/blocked-pods.md#pods-that-their-operators-move. Default: 5m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub operator: Option<PlanDuration>,
     /// How long deleted pods may take to terminate, counted from the deadline of their node. This field applies only with
@@ -176,10 +176,10 @@ pub struct Timeouts {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub termination: Option<PlanDuration>,
     /// How long the maintenance of one node may take, such as a reboot, counted from when the node is empty. afterDrain.waitFor
-    /// says what ends the maintenance. If the maintenance takes longer, the plan fails. Default: 1h.
+    /// says what ends the maintenance. If the maintenance takes longer, the run fails. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub maintenance: Option<PlanDuration>,
-    /// How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the plan
+    /// How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the run
     /// fails. Waits in several windows add up. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checks: Option<PlanDuration>,
