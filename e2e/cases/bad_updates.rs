@@ -5,7 +5,7 @@ use drainplan::api::{DrainPlanStatus, PlanPhase, names};
 use harness::{CaseEnv, PlanRun, cordoned, nodes};
 use serde_json::json;
 
-use super::case::{Case, alone, shared};
+use super::case::{Case, alone, own, shared};
 use super::fleet::{boot, label, maintaining, reboot, set_crashing, with_agents};
 use super::new_plans::answers;
 use super::paste::paste;
@@ -16,8 +16,8 @@ pub fn cases() -> Vec<Case> {
         shared!(480, a_rollback_returns_one_node_until_a_person_accepts),
         // Its taint would tell the previews of other cases of an autoscaler.
         alone!(481, two_lost_nodes_stop_the_plan_until_a_person_accepts),
-        // The size of the cluster decides how many nodes are cordoned, and `status` sees all plans.
-        alone!(482, one_retry_ends_the_stop_after_a_power_cut),
+        // The size of the cluster decides how many nodes are cordoned, and `status` also sees the nodes that earlier cases have left.
+        own!(482, one_retry_ends_the_stop_after_a_power_cut),
     ]
 }
 
@@ -131,8 +131,9 @@ async fn one_retry_ends_the_stop_after_a_power_cut(env: CaseEnv) -> Result<()> {
     plan.delete().await?;
     plan.gone(TIMEOUT).await?;
     label(&env, &all[0], names::REBOOT_REQUIRED, Some("true")).await?;
-    // The nodes of an earlier case may need a reboot too.
-    answers(&env, "status", 3, &[&all[0], "no repeating plan for reboots exists"]).await.map(drop)
+    answers(&env, "status", 3, &["1 node needs a reboot", "no repeating plan for reboots exists"])
+        .await
+        .map(drop)
 }
 
 /// Deletes the plan. The uncordon ends its wait for the last reboot.
