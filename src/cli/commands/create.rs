@@ -15,7 +15,7 @@ use crate::cli::terminal::output::{Outcome, say, warn};
 
 pub async fn run(global: &Global, arguments: &Create) -> anyhow::Result<Outcome> {
     let spec = arguments.spec.to_spec(None)?;
-    // A mistake in the flags needs no cluster to be told.
+    // The manifest comes first, so that wrong flags are reported even without a cluster.
     let mut plan = manifest(&arguments.name, &spec)?;
     let live = match arguments.dry_run {
         DryRun::Client => None,

@@ -184,7 +184,7 @@ pub fn stalling(draft: &PlanDraft<'_>, ctx: &Context<'_>, failed: StoppingNode) 
         message.remedies = if is_settled && ctx.came_back_late(&failed.name) {
             remedies::accept_late_node(draft.name())
         } else {
-            // Accepting such a node would hand the update to the others, so the retry comes first.
+            // Accepting a node that was rolled back would hand the update to the other nodes, so the retry comes first.
             let needs_only_retry =
                 ctx.has_lost_update(&failed.name) || (was_undone && failed.problem.is_none());
             remedies::end_stop(draft.name(), author, &failed, needs_only_retry)

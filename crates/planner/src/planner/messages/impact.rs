@@ -78,7 +78,7 @@ pub fn workloads_down(outages: &BTreeMap<String, Outage>) -> Vec<Problem> {
 pub fn work_cut_off(workloads: &[String]) -> Message {
     let at_least = if workloads.len() < Problem::MAX_OBJECTS { "" } else { "at least " };
     let text = Message::from(format!("the run has cut off the work of {at_least}{}", list(workloads)));
-    text.with(Remedy::other("check that such work was repeated; the action AwaitCompletion lets it finish"))
+    text.with(Remedy::other("check that the work ran again; a rule with AwaitCompletion lets pods finish"))
 }
 
 /// All replicas of these workloads are on one node, if there are any.
