@@ -2446,8 +2446,8 @@ spec:
                           type: array
                         targetVersion:
                           description: |-
-                            Internal: the value of afterDrain.kubeletVersion when the upgrade began. A plan with repeat: WhenNeeded accepts this
-                            version even after the spec has changed.
+                            Internal: the value of afterDrain.kubeletVersion when the node was started. If the spec changes that version before the
+                            upgrade is requested, the node starts again. After the request, a plan with repeat: WhenNeeded still accepts this version.
                           type: string
                         uncordonedEarly:
                           description: |-

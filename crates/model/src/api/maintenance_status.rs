@@ -62,8 +62,8 @@ pub struct MaintenanceStatus {
     /// maintenance, and stays cordoned.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub signal_returned: bool,
-    /// Internal: the value of afterDrain.kubeletVersion when the upgrade began. A plan with repeat: WhenNeeded accepts this
-    /// version even after the spec has changed.
+    /// Internal: the value of afterDrain.kubeletVersion when the node was started. If the spec changes that version before the
+    /// upgrade is requested, the node starts again. After the request, a plan with repeat: WhenNeeded still accepts this version.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub target_version: Option<String>,
     /// The value of afterDrain.waitFor with which the label or a Job has requested the maintenance.

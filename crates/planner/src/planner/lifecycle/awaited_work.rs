@@ -14,7 +14,7 @@ pub enum AwaitedWork {
 impl AwaitedWork {
     /// Looks at a node. `is_complete` means that the Job has said that its update needs no reboot and no upgrade.
     pub fn on(plan: &str, spec: &DrainPlanSpec, node: &Node, state: &NodeState, is_complete: bool) -> Self {
-        let target = spec.target_version();
+        let target = state.target_version(spec);
         match spec.wait_for() {
             WaitFor::Nothing if spec.has_maintenance() => Self::Done("maintained by Jobs".to_owned()),
             WaitFor::Nothing => Self::Done("the plan no longer waits for maintenance".to_owned()),

@@ -58,7 +58,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             messages::node_deleted(&step.name, ctx.cluster.pods_on(&step.name).count()).into(),
         );
     };
-    if !draft.targets.selection.contains(&node.name) {
+    if !draft.targets.selection.contains(&node.name) || draft.known.has_new_target_for(&step.state) {
         return Next::Requeue(Requeue::GivenUp);
     }
     // Absent only if `startedAt` could not be read. Then the time starts now.

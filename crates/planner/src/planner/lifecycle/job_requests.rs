@@ -42,12 +42,15 @@ pub fn due(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Request> {
             };
             let may_start = action == JobAction::Run
                 && !matches!(ctx.memory.jobs.get(&job.name), Some(JobView::Running(_)));
+            let spec = &draft.plan.spec;
+            let node = written.nodes.get(job.node.as_str());
+            let version = node.map_or(spec.target_version(), |node| node.target_version(spec));
             let request = JobRequest {
                 plan: draft.name().to_owned(),
                 job: job.clone(),
                 action,
                 undo: jobs::undo_name(draft.uid(), job),
-                kubelet_version: draft.plan.spec.target_version().map(|version| version.to_string()),
+                kubelet_version: version.map(|version| version.to_string()),
                 avoided: if may_start { ctx.taken.holders.keys().cloned().collect() } else { Vec::new() },
             };
             requests.push(Request::Job(Box::new(request)));

@@ -80,7 +80,9 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         return Next::Requeue(Requeue::GivenUp);
     }
     let progress = if let Some(node) = &node {
-        if is_given_up(draft, node, step) {
+        let is_outdated =
+            step.state.maintenance.ordered.is_none() && draft.known.has_new_target_for(&step.state);
+        if is_outdated || is_given_up(draft, node, step) {
             return Next::Requeue(Requeue::GivenUp);
         }
         follow_boots(spec, step, node);
@@ -240,7 +242,6 @@ fn follow_boots(spec: &DrainPlanSpec, step: &mut Step, node: &Node) {
         // A reboot or an upgrade before the Job is not the one that the plan waits for.
         step.state.boot_id = None;
         step.state.kubelet_version = None;
-        step.state.maintenance.target_version = None;
     }
     remember(spec, &mut step.state, node);
     if spec.wait_for() == WaitFor::Reboot && step.state.has_rebooted(node) {
@@ -350,11 +351,9 @@ fn is_given_up(draft: &PlanDraft<'_>, node: &Node, step: &Step) -> bool {
     spec.nodes.selector.is_none() || !(has_started_job(step) || (spec.expects_return() && has_begun))
 }
 
-/// Stores the boot ID, the kubelet version and the target of a standing plan, unless they are stored.
+/// Stores the boot ID, the kubelet version and the target version, unless they are stored.
 fn remember(spec: &DrainPlanSpec, state: &mut NodeState, node: &Node) {
-    if spec.is_standing()
-        && let Some(target) = spec.target_version()
-    {
+    if let Some(target) = spec.target_version() {
         state.maintenance.target_version.get_or_insert_with(|| target.to_string());
     }
     if state.boot_id.is_none() && !node.boot_id.is_empty() {

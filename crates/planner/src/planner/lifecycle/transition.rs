@@ -36,7 +36,7 @@ pub struct Wait {
 
 /// Why a node is Pending again. Pending nodes have no state, so the status remembers two of the causes in lists of their own.
 pub enum Requeue {
-    /// The window has closed, the plan ends, a pod cannot move, or the node is no longer the plan's.
+    /// The window has closed, the plan ends, a pod cannot move, the target version has changed, or the node is no longer the plan's.
     GivenUp,
     Deadlock(YieldedNode),
     SilentOperator(UnansweredNode),

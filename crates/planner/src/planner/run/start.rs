@@ -219,6 +219,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     } else if canaries::is_needed(draft, ctx, &node.name) {
         state.canary = Some(CanaryPhase::Observed);
     }
+    state.maintenance.target_version = draft.plan.spec.target_version().map(|target| target.to_string());
     early_reboot::remember(&draft.plan.spec, node, &mut state);
     draft.state.warn_of(versions::skew(draft, ctx, &node.name));
     draft.state.warn_of(node_start::warnings(draft, ctx, node, draft.pods.get(&node.name)));

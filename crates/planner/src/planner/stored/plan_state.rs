@@ -111,6 +111,14 @@ impl KnownPlan {
             != self.plan.metadata.generation
     }
 
+    /// Whether a node was started for another version than the spec has now. The gates and `jobs.beforeDrain` have checked only that one.
+    pub fn has_new_target_for(&self, node: &NodeState) -> bool {
+        let at_start = &node.maintenance.target_version;
+        // Earlier releases have stored no version at the start.
+        (at_start.is_some() || self.has_new_spec())
+            && *at_start != self.plan.spec.target_version().map(|target| target.to_string())
+    }
+
     /// Whether the plan is in a run, or before its first one.
     pub fn is_active(&self) -> bool {
         self.state.finished.is_none() && self.plan.metadata.deletion_timestamp.is_none()
@@ -538,13 +546,21 @@ impl NodeState {
         has_changed(self.kubelet_version.as_deref(), &node.kubelet_version)
     }
 
+    /// Returns the version that this node is upgraded to. A standing plan finishes an upgrade before it begins the next one.
+    pub fn target_version<'a>(&'a self, spec: &'a DrainPlanSpec) -> Option<KubeletVersion<'a>> {
+        let present = spec.target_version()?;
+        let at_start = self.maintenance.target_version.as_deref().and_then(KubeletVersion::parse);
+        Some(at_start.filter(|_| spec.is_standing()).unwrap_or(present))
+    }
+
     /// Whether the reboot or the upgrade has happened that a plan waits for.
     pub fn has_restarted(&self, spec: &DrainPlanSpec, node: &Node) -> bool {
         match (spec.target_version(), spec.wait_for()) {
-            (Some(target), _) => {
-                let earlier = self.maintenance.target_version.as_deref().and_then(KubeletVersion::parse);
-                earlier.into_iter().chain([target]).any(|version| version.matches(&node.kubelet_version))
-            }
+            (Some(target), _) => self
+                .target_version(spec)
+                .into_iter()
+                .chain([target])
+                .any(|version| version.matches(&node.kubelet_version)),
             (None, WaitFor::Upgrade) => self.was_upgraded(node),
             (None, _) => self.has_rebooted(node),
         }

@@ -232,3 +232,86 @@ fn a_failed_job_of_the_member_is_not_blamed_on_the_version_of_workers() {
     let errors = world.status("p").problems().iter().filter(|problem| problem.is_error());
     assert_eq!(errors.map(|problem| &problem.reason).collect::<Vec<_>>(), ["JobFailed"]);
 }
+
+impl World {
+    fn set_target(&mut self, version: &str) {
+        self.edit_plan("p", |plan| {
+            plan.spec.after_drain.as_mut().unwrap().kubelet_version = Some(version.to_owned());
+            plan.metadata.generation = Some(plan.metadata.generation.unwrap_or_default() + 1);
+        });
+        self.run(None);
+    }
+}
+
+/// Returns a plan that has started the worker `a` and has requested no upgrade yet, beside a control plane of v1.37.2.
+fn before_the_request(repeat: &str, target: Option<&str>, is_empty: bool) -> World {
+    let spec = json!({
+        "repeat": repeat,
+        "jobs": {"beforeDrain": "x", "maintenance": "y"},
+        "afterDrain": {"kubeletVersion": target, "leaveLoadBalancers": "20s"},
+    });
+    let mut world = to_version(&["a"], &spec).node("s");
+    world.add_label("s", MEMBER, "");
+    world.add_label("s", "pool", "servers");
+    world.run(None);
+    if is_empty {
+        world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+        assert_eq!(world.state("a"), "Maintenance LeavingLoadBalancers");
+    }
+    world
+}
+
+#[test]
+fn a_new_version_passes_the_gates_also_on_a_started_node() {
+    for (repeat, target) in [("WhenNeeded", Some("1.37.3")), ("Once", Some("1.37.3")), ("Once", None)] {
+        for is_empty in [false, true] {
+            let mut world = before_the_request(repeat, target, is_empty);
+            world.set_target("1.38.0");
+            if !is_empty {
+                world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+            }
+            world.after(30);
+            assert_eq!((world.running(), world.cordoned("a")), (vec![], false), "{repeat} {is_empty}");
+            assert!(world.awaited_by("p").contains("v1.38.0"), "{}", world.awaited_by("p"));
+        }
+    }
+}
+
+#[test]
+fn a_new_version_repeats_the_job_before_the_drain() {
+    for (version, step) in [("1.37.4", JobStep::BeforeDrain), ("v1.37.3", JobStep::Maintenance)] {
+        let mut world = before_the_request("WhenNeeded", Some("1.37.3"), true);
+        world.set_target(version);
+        world.after(30);
+        assert_eq!(world.running(), [("a", step)], "{version}");
+    }
+}
+
+#[test]
+fn a_reverted_version_upgrades_nothing() {
+    let mut world = before_the_request("WhenNeeded", Some("1.37.3"), true);
+    world.set_target("1.37.2");
+    world.after(30);
+    assert_eq!((world.running(), world.cordoned("a")), (vec![], false));
+}
+
+#[test]
+fn a_standing_plan_finishes_the_version_that_it_has_requested() {
+    let spec = json!({"repeat": "WhenNeeded", "jobs": {"maintenance": "y", "afterReturn": "z"}});
+    let mut world = to_version(&["a"], &spec);
+    world.run(None);
+    world.set_target("1.38.1");
+    world.ends(JobStep::Maintenance, JobView::Succeeded);
+    assert!(world.message_of("a").contains("the upgrade to v1.38.0"), "{}", world.message_of("a"));
+
+    world.set_version("a", "v1.38.0");
+    world.run(None);
+    world.after(10);
+    assert_eq!(world.running(), [("a", JobStep::AfterReturn)]);
+    world.wait(10);
+    let version = world.step().into_iter().find_map(|request| match request {
+        Request::Job(request) => request.kubelet_version,
+        _ => None,
+    });
+    assert_eq!(version.as_deref(), Some("v1.38.0"));
+}
