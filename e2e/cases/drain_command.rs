@@ -224,15 +224,22 @@ async fn interrupted_drain_says_what_is_left(env: CaseEnv) -> Result<()> {
     env.namespace.budget("web", &["web"], json!({"maxUnavailable": 0})).await?;
     env.namespace.deployment("web", 1, &Template::new()).await?;
     env.namespace.all_ready("web", 1).await?;
-    let drain = start(env.installation.testbed.kubeconfig(), "alice", &["drain", a])?;
-    env.node_is_cordoned(a).await?;
-    let interrupted = Command::new("sh").args(["-c", &format!("kill -INT {}", drain.id())]).status()?;
-    ensure!(interrupted.success(), "the drain had ended already");
-    let output = ended(drain).await?;
-    let (said, wanted) =
-        (text(&output), format!("node/{a} is cordoned and still has 1 pod; kubectl uncordon {a}"));
-    ensure!(output.status.code() == Some(1) && said.contains(&wanted), "{}: {said}", output.status);
-    env.node_becomes(a, true, &[]).await?;
+    // Ctrl-C also ends the reader of a pipe.
+    for is_reader_gone in [false, true] {
+        let mut drain = start(env.installation.testbed.kubeconfig(), "alice", &["drain", a])?;
+        env.node_is_cordoned(a).await?;
+        if is_reader_gone {
+            drop(drain.stdout.take());
+        }
+        let interrupted = Command::new("sh").args(["-c", &format!("kill -INT {}", drain.id())]).status()?;
+        ensure!(interrupted.success(), "the drain had ended already");
+        let output = ended(drain).await?;
+        let (said, wanted) =
+            (text(&output), format!("node/{a} is cordoned and still has 1 pod; kubectl uncordon {a}"));
+        ensure!(output.status.code() == Some(1) && said.contains(&wanted), "{}: {said}", output.status);
+        env.node_becomes(a, true, &[]).await?;
+        env.installation.testbed.kubectl(&["uncordon", a]).await?;
+    }
     ensure!(evictions(&env)?.is_empty(), "evictions: {:#?}", evictions(&env)?);
     Ok(())
 }

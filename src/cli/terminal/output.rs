@@ -25,16 +25,18 @@ pub enum Exit {
 pub struct Outcome {
     text: String,
     exit: Exit,
+    /// Whether the text goes to the standard error if the standard output is a closed pipe.
+    must_be_seen: bool,
 }
 
 impl Outcome {
     /// Creates a successful outcome.
     pub fn success(text: String) -> Self {
-        Self { text, exit: Exit::Success }
+        Self { text, exit: Exit::Success, must_be_seen: false }
     }
     /// Creates the outcome of a command that has said why it cannot succeed.
     pub fn blocked() -> Self {
-        Self { text: String::new(), exit: Exit::Blocked }
+        Self { text: String::new(), exit: Exit::Blocked, must_be_seen: false }
     }
     /// Returns the text to print.
     pub fn text(&self) -> &str {
@@ -49,13 +51,17 @@ impl Outcome {
     pub fn failed(self) -> Self {
         Self { exit: Exit::Error, ..self }
     }
+    /// Returns the same outcome, for a text that the user needs even if the reader of a pipe has ended.
+    pub fn must_be_seen(self) -> Self {
+        Self { must_be_seen: true, ..self }
+    }
     /// Removes the text, because it was printed already.
     pub fn printed(self) -> Self {
         Self { text: String::new(), ..self }
     }
     /// Creates the outcome of a page for a browser.
     pub fn page(text: String, exit: Exit) -> Self {
-        Self { text, exit }
+        Self { text, exit, must_be_seen: false }
     }
     /// Formats a report.
     pub fn of<T: Serialize>(
@@ -76,7 +82,7 @@ impl Outcome {
                     .into_owned()
             }
         };
-        Ok(Self { text, exit })
+        Ok(Self { text, exit, must_be_seen: false })
     }
 }
 
@@ -86,7 +92,12 @@ pub fn print(outcome: &Outcome) -> ExitCode {
     let mut out = std::io::stdout().lock();
     match out.write_all(outcome.text.as_bytes()).and_then(|()| out.flush()) {
         Ok(()) => code,
-        Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => code,
+        Err(error) if error.kind() == std::io::ErrorKind::BrokenPipe => {
+            if outcome.must_be_seen {
+                say_on_stderr(&outcome.text);
+            }
+            code
+        }
         Err(error) => {
             eprintln!("error: cannot write the output: {error}");
             ExitCode::from(1)

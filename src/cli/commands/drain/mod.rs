@@ -136,7 +136,8 @@ pub async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Outcome> 
     let _ =
         tokio::time::timeout(SLOW_ANSWER, report.look_at_nodes(&Api::all(live.once()), arguments.uncordon))
             .await;
-    report.outcome(global, interrupted.is_cancelled())
+    // Ctrl-C also ends a `tee` behind this command, and the report says which nodes stay cordoned.
+    report.outcome(global, interrupted.is_cancelled()).map(Outcome::must_be_seen)
 }
 
 /// Says what `--uncordon` does with a node that is cordoned already.
