@@ -44,11 +44,15 @@ impl Release<'_> {
         self.helm("rollback ops 1 --wait").await?;
         self.plan_is("preflight=true windows= stopped=true").await?;
 
-        ensure!(
-            self.apply(CHART, "--set reboot.plan.spec.windos=1").await.is_err(),
-            "a misspelt field is accepted"
-        );
-        self.cluster.sh("kubectl logs --namespace tools job/drainplan-reboot-plan | grep windos").await?;
+        let misspelt = self.apply(CHART, "--set reboot.plan.spec.windos=1").await;
+        let refusal = misspelt.err().context("a misspelt field is accepted")?;
+        ensure!(refusal.to_string().contains("specifications of the schema"), "{refusal}");
+        // Only the API server knows which fields conflict.
+        let conflict = self.apply(CHART, "--set reboot.plan.spec.afterDrain.kubeletVersion=v1.35.0").await;
+        ensure!(conflict.is_err(), "a version is accepted in a plan for reboots");
+        self.cluster
+            .sh("kubectl logs --namespace tools job/drainplan-reboot-plan | grep 'waitFor: Upgrade'")
+            .await?;
         self.plan_is("preflight=true windows= stopped=true").await?;
         ensure!(uid == self.uid().await?, "the plan was created again");
 
