@@ -228,8 +228,7 @@ fn encode_needs(
     family("plan_nodes_kept_out", "Nodes that a standing plan keeps cordoned.", None, &|_, needs| {
         needs.kept_out.into()
     })?;
-    let help =
-        "1 if a plan starts no node because more nodes have a signal than nodes.maxSignalled allows, else 0.";
+    let help = "1 if a plan starts no node because more nodes have a signal or are kept cordoned than nodes.maxSignalled allows, else 0.";
     family("plan_too_many_signals", help, None, &|status, _| {
         (status.stalled_reason() == Some(StallReason::TooManySignals.as_str())).into()
     })
