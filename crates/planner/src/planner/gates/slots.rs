@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::{Message, NodeReason, Then, WaitFor};
+use crate::api::{Message, NeedState, NodeReason, Then, WaitFor};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
@@ -130,7 +130,10 @@ pub fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -
 pub fn after_unwanted(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let is_wanted = |name: &Text| {
         draft.targets.selection.contains(name)
-            && draft.targets.needs.as_ref().is_none_or(|needs| needs.wanted.contains_key(name))
+            && draft.targets.needs.as_ref().is_none_or(|needs| {
+                needs.wanted.contains_key(name)
+                    || needs.status.node(name).is_some_and(|need| need.state == NeedState::AwaitingRetry)
+            })
     };
     let mut unfinished = ctx.found.unfinished.get(draft.name())?.iter();
     after_unfinished(draft, ctx, node).filter(|_| !unfinished.all(is_wanted))

@@ -26,6 +26,25 @@ fn a_lock_at_the_deadline_fails_only_the_drain() {
 }
 
 #[test]
+fn the_rehearsal_counts_on_the_retry_of_an_unfinished_node() {
+    let mut world = weekly(&json!({}));
+    world.settings.rehearses = true;
+    for is_suspended in [true, false] {
+        world.edit_plan("p", |plan| plan.spec.suspend = is_suspended);
+        world.after(1);
+        world.after(if is_suspended { 7200 } else { 1 });
+    }
+    lock(&mut world);
+    world.after(1200);
+    world.after(60);
+    assert_eq!((world.state("a").as_str(), world.cordoned("a")), ("Failed MaintenanceNotBegun", true));
+    assert!(world.errors().contains("apt holds a lock"), "{}", world.errors());
+    assert!(!world.has_warning("p", "NodesWouldBlock"), "{}", world.errors());
+    world.after(3600);
+    assert!(world.announced("a"));
+}
+
+#[test]
 fn the_attempts_back_off_to_one_a_day() {
     let mut world = weekly(&json!({}));
     for hours in [1, 2, 4, 8, 16, 24, 24] {
