@@ -58,8 +58,8 @@ pub enum Happening {
     CorrectVersion,
     SwitchOff,
     PowerCut,
-    /// A person who knows of a power cut runs `resume --accept` for a plan.
-    AcceptPowerCut(String),
+    /// A person who knows of a power cut runs `resume --accept` for each plan that it has stopped.
+    AcceptPowerCut,
     ForgetPowerCut,
     /// A person deletes the plan for reboots by mistake.
     DeletePlan,
@@ -305,8 +305,8 @@ impl Year {
             Happening::Repair(name) => self.repair(name),
             Happening::SwitchOff => self.switch_off(),
             Happening::PowerCut => self.cut_power(),
-            Happening::AcceptPowerCut(plan) => self.accept_power_cut(plan),
-            Happening::ForgetPowerCut => self.power_cut.clear(),
+            Happening::AcceptPowerCut => self.accept_power_cut(),
+            Happening::ForgetPowerCut => self.forget_power_cut(),
             Happening::DeletePlan => self.delete_plan(),
             Happening::RestorePlan => {
                 let plan = self.deleted.take().expect("a deleted plan");

@@ -14,7 +14,11 @@ use super::windows::is_for_reboots;
 impl Year {
     /// Whether a node can fail for a cause that the API server does not show.
     pub fn has_hidden_cause(&self) -> bool {
-        self.kernels.flaw.is_some() || self.broken.is_some() || !self.locked.is_empty()
+        self.has_bad_update() || !self.locked.is_empty()
+    }
+
+    fn has_bad_update(&self) -> bool {
+        self.kernels.flaw.is_some() || self.broken.is_some()
     }
 
     /// Whether no plan is at work, and no machine is broken.
@@ -59,14 +63,30 @@ impl Year {
             let (away, well) = (Duration::from_mins(3), Delay::millis(10_000));
             self.world.apply(ScenarioStep::Reboot { node, away, well });
         }
-        // Nothing is left of a power cut that has stopped no plan.
         self.after(DAY * 2, Happening::ForgetPowerCut);
     }
 
-    /// One command must be enough: no node may fail for this power cut afterwards.
-    pub fn accept_power_cut(&mut self, plan: String) {
-        if !self.power_cut.is_empty() && !self.has_hidden_cause() {
-            self.world.apply(ScenarioStep::Accept(plan));
+    fn stopped_plans(&self) -> Vec<String> {
+        let plans = self.world.store().plans();
+        let stopped = plans.filter(|plan| plan.status.as_ref().is_some_and(|it| !it.stopped_by.is_empty()));
+        stopped.map(|plan| plan.name_any()).collect()
+    }
+
+    /// Forgets a power cut once it stops no plan.
+    pub fn forget_power_cut(&mut self) {
+        if !self.power_cut.is_empty() && !self.stopped_plans().is_empty() {
+            self.after(DAY, Happening::ForgetPowerCut);
+        } else {
+            self.power_cut.clear();
+        }
+    }
+
+    /// One command for each stopped plan must be enough: no node may fail for this power cut afterwards.
+    pub fn accept_power_cut(&mut self) {
+        if !self.power_cut.is_empty() && !self.has_bad_update() {
+            for plan in self.stopped_plans() {
+                self.world.apply(ScenarioStep::Accept(plan));
+            }
             self.power_cut.clear();
         }
     }

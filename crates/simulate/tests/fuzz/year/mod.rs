@@ -89,7 +89,7 @@ fn follow(year: &mut Year, judge: &mut Judge<'_>, fact: &TraceEvent) -> Verdict 
         if notice.verb == "has completed" {
             year.risk_power_cut();
         }
-        for action in person::reads(name, &notice) {
+        for action in person::reads(&notice) {
             // The cause is corrected before an uncordon lets the plan go on.
             let is_uncordon = matches!(action, Happening::Repair(_));
             year.after(DAY + SignedDuration::from_mins(is_uncordon.into()), action);

@@ -6,7 +6,7 @@ use drainplan_planner::planner::Notice;
 use super::happenings::Happening;
 
 /// Returns what a message about a plan tells its reader to do.
-pub fn reads(plan: &str, notice: &Notice) -> Vec<Happening> {
+pub fn reads(notice: &Notice) -> Vec<Happening> {
     let mut actions = Vec::new();
     for workload in ["db", "queue"] {
         if names_budget(notice, workload) {
@@ -17,7 +17,7 @@ pub fn reads(plan: &str, notice: &Notice) -> Vec<Happening> {
         if problem.reason == "NodeNotBack" {
             actions.push(Happening::CorrectKernel);
             actions.push(Happening::CorrectVersion);
-            actions.push(Happening::AcceptPowerCut(plan.to_owned()));
+            actions.push(Happening::AcceptPowerCut);
         }
         if asks_for_repair(problem) {
             actions.extend(problem.nodes.iter().cloned().map(Happening::Repair));
