@@ -10,6 +10,7 @@ use crate::planner::context::{Context, Unhealthy};
 use crate::planner::draft::findings::Stop;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;
+use crate::planner::messages::remedies::Rollback;
 use crate::planner::messages::{self, remedies};
 use crate::planner::needs::selection::{fault_on, selects};
 use crate::planner::node_record::health::Health;
@@ -184,10 +185,14 @@ pub fn stalling(draft: &PlanDraft<'_>, ctx: &Context<'_>, failed: StoppingNode) 
         message.remedies = if is_settled && ctx.came_back_late(&failed.name) {
             remedies::accept_late_node(draft.name())
         } else {
-            // Accepting a node that was rolled back would hand the update to the other nodes, so the retry comes first.
-            let needs_only_retry =
-                ctx.has_lost_update(&failed.name) || (was_undone && failed.problem.is_none());
-            remedies::end_stop(draft.name(), author, &failed, needs_only_retry)
+            let rollback = if ctx.has_lost_update(&failed.name) {
+                Rollback::Seen
+            } else if was_undone {
+                Rollback::Possible
+            } else {
+                Rollback::NoSign
+            };
+            remedies::end_stop(draft.name(), author, &failed, rollback)
         };
     }
     let stop = waiting(&failed.name, Ends::ByChange, message);

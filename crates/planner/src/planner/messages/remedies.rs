@@ -133,7 +133,7 @@ fn retry(plan: &DrainPlan) -> Command {
 #[must_use]
 pub fn retry_node(plan: &DrainPlan) -> Remedy {
     Remedy::run(
-        "if the update is bad, roll it back on this node. When the cause is corrected, run",
+        "if the update is bad, roll it back on all nodes. When the cause is corrected, run",
         retry(plan),
     )
 }
@@ -149,13 +149,23 @@ pub fn retry_run(plan: &DrainPlan, has_unstarted: bool, reasons: &[Reason]) -> R
     Remedy::run(text, command)
 }
 
+/// What is known about a rollback on a failed node.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Rollback {
+    NoSign,
+    /// The node has booted without a request, and its versions show no rollback. A retry lets the other nodes go on.
+    Possible,
+    /// The node has its earlier kernel or kubelet again. The other nodes wait beyond a retry.
+    Seen,
+}
+
 /// Returns what ends the stop of a plan. `author` has maintained the node, unless it is deleted.
 #[must_use]
 pub fn end_stop(
     stopped: &str,
     author: Option<&DrainPlan>,
     node: &StoppingNode,
-    needs_only_retry: bool,
+    rollback: Rollback,
 ) -> Vec<Remedy> {
     if let Some(retry) = &node.retried_by {
         return vec![look_at_plan(retry)];
@@ -175,11 +185,16 @@ pub fn end_stop(
         (Some(StopEnd::Recovery), Some(_)) if is_healthy => Vec::new(),
         (Some(StopEnd::Recovery), Some(plan)) => {
             vec![Remedy::run(
-                "if the update is bad, roll it back on this node. After any reboot by hand, run",
+                "if the update is bad, roll it back on all nodes. After any reboot by hand, run",
                 retry(plan),
             )]
         }
-        (_, Some(plan)) if needs_only_retry => {
+        (_, Some(plan)) if rollback == Rollback::Possible && is_healthy => vec![
+            Remedy::other("if you have undone an update, remove or correct it on the other nodes first"),
+            Remedy::run("then return this node to service, which lets the other nodes go on", retry(plan)),
+        ],
+        // Accepting the node would hand the update to the other nodes, so the retry comes first.
+        (_, Some(plan)) if rollback == Rollback::Seen => {
             vec![Remedy::run("to return only this node to service once it is healthy", retry(plan))]
         }
         (_, Some(plan)) => vec![

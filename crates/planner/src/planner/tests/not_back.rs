@@ -28,7 +28,7 @@ fn the_message_names_the_pod_and_the_ways_out() {
         failed().condition_message(condition::STALLED),
         "a failed its maintenance on kubelet v1.38.0 (before: v1.37.2): pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart). The \
          node is cordoned. The failure ends by itself when the node has been healthy for ten minutes. Read its log: kubectl logs \
-         pod/agent-a -n shop --all-containers. If the update is bad, roll it back on this node. After any reboot by hand, run: kubectl \
+         pod/agent-a -n shop --all-containers. If the update is bad, roll it back on all nodes. After any reboot by hand, run: kubectl \
          drainplan retry p --now"
     );
 }

@@ -61,6 +61,21 @@ fn one_command_ends_the_stop_after_a_power_cut_and_cordons_nothing() {
 }
 
 #[test]
+fn the_remedy_says_whether_a_retry_lets_the_other_nodes_go_on() {
+    for (kernel, goes_on) in [("6.1", false), ("6.2", true)] {
+        let mut world = failed(&json!({}));
+        world.boot("a", kernel);
+        world.after(60);
+        let said = world.errors();
+        assert_eq!(said.contains("lets the other nodes go on"), goes_on, "{said}");
+        assert_eq!(said.contains("only this node"), !goes_on, "{said}");
+        world.retry_if_required(&["a"]);
+        world.after(600);
+        assert_eq!(world.announced("b"), goes_on, "{}", world.awaited_by("p"));
+    }
+}
+
+#[test]
 fn a_late_machine_with_the_same_kernel_was_not_rolled_back() {
     for (went_down, is_retried) in [(false, false), (true, false), (true, true)] {
         let mut world = ordered(&json!({}));
