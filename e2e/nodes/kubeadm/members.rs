@@ -25,7 +25,7 @@ pub async fn a_member_hangs_right_after_its_return(cluster: &Cluster) -> Result<
     says(cluster, "hang", "node n2 is unhealthy").await?;
     // The new boot may be a rollback of the update, so a person has to accept the node.
     cluster.sh("testbed start n2").await?;
-    says(cluster, "hang", "the machine booted again").await?;
+    says(cluster, "hang", "the machine was unhealthy and booted again").await?;
     shows(cluster, "node n2", "{.spec.unschedulable}", "true").await?;
     ensure!(boots("n1")? == before, "n1 was rebooted");
     until(cluster, &format!("{KUBECTL} uncordon n2"), "uncordoned").await?;
