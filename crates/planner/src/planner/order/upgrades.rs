@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::api::{DrainPlanSpec, WaitFor};
+use crate::api::{DrainPlanSpec, NodePhase, WaitFor};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
@@ -10,6 +10,17 @@ use crate::planner::draft::plan::PlanDraft;
 /// Whether a node goes before all workers.
 pub fn goes_first(spec: &DrainPlanSpec, ctx: &Context<'_>, node: &str) -> bool {
     spec.wait_for() == WaitFor::Upgrade && ctx.cluster.is_control_plane(node)
+}
+
+/// Whether a standing plan has got a new version after its run has upgraded a control-plane node. That node has to go first again,
+/// and only the next run can take it.
+pub fn leaves_workers_to_next_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+    let spec = &draft.plan.spec;
+    let Some(target) = spec.target_version().filter(|_| spec.is_standing()) else { return false };
+    ctx.cluster.control_plane_nodes().any(|member| {
+        !target.is_reached_by(&member.kubelet_version)
+            && draft.state.node(&member.name).is_some_and(|state| state.phase == NodePhase::Done)
+    })
 }
 
 /// Returns the pending nodes that need no upgrade.

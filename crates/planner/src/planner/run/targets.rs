@@ -10,6 +10,7 @@ use crate::planner::lifecycle;
 use crate::planner::lifecycle::transition::{self, Next};
 use crate::planner::needs::selection::{RemainingNodes, Selection};
 use crate::planner::needs::survey::Survey;
+use crate::planner::order::upgrades;
 use crate::planner::stored::plan_state::{NodeState, PlanState};
 use crate::planner::{cordon, messages};
 
@@ -81,7 +82,7 @@ const MAX_NODES: usize = 5000;
 pub fn select_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     draft.targets.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
     draft.targets.remaining = ctx.cache.selections.remaining(draft.plan, &draft.state.unlisted);
-    narrow(draft);
+    narrow(draft, ctx);
     count_nodes(draft);
     if draft.targets.total > MAX_NODES {
         draft.stall(StallReason::TooManyNodes, messages::too_many_nodes(draft.targets.total, MAX_NODES));
@@ -115,14 +116,17 @@ pub fn skip_deleted_nodes(selection: &Selection, ctx: &Context<'_>, plan_state: 
 }
 
 /// Leaves only those pending nodes in the run that need the plan. A node that was started is finished whatever its signal does.
-pub fn narrow(draft: &mut PlanDraft<'_>) {
+pub fn narrow(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let Some(needs) = &draft.targets.needs else { return };
     if draft.is_preflight() && (draft.repeats() || !draft.findings.window.is_open()) {
         // Any node may need the plan by the time it runs.
         return;
     }
-    let by_name: Vec<_> =
-        needs.wanted.keys().filter(|name| draft.targets.remaining.contains(name)).cloned().collect();
+    let has_workers = !upgrades::leaves_workers_to_next_run(draft, ctx);
+    let is_in_run = |name: &&Text| {
+        draft.targets.remaining.contains(name) && (has_workers || ctx.cluster.is_control_plane(name))
+    };
+    let by_name: Vec<_> = needs.wanted.keys().filter(is_in_run).cloned().collect();
     let mut in_order = by_name.clone();
     in_order.sort_by_key(|name| draft.targets.selection.position(name));
     draft.targets.remaining = Arc::new(RemainingNodes { by_name, in_order });

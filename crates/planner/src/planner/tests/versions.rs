@@ -315,3 +315,26 @@ fn a_standing_plan_finishes_the_version_that_it_has_requested() {
     });
     assert_eq!(version.as_deref(), Some("v1.38.0"));
 }
+
+#[test]
+fn a_new_version_returns_to_the_control_plane_without_a_failed_run() {
+    for version in ["v1.37.4", "v1.38.0"] {
+        let spec = json!({
+            "repeat": "WhenNeeded",
+            "pace": {"allowControlPlaneOutage": true, "soak": "1m"},
+            "afterDrain": {"kubeletVersion": "1.37.3"},
+        });
+        let mut world = to_version(&["s", "w"], &spec);
+        world.add_label("s", MEMBER, "");
+        world.run(None);
+        for installed in ["v1.37.3", version] {
+            assert_eq!(world.in_progress(), ["s"], "{version}");
+            world.set_version("s", installed);
+            world.run(None);
+            world.after(10);
+            world.set_target(version);
+            world.after(60);
+        }
+        assert_eq!((world.in_progress(), world.errors().as_str()), (vec!["w"], ""));
+    }
+}
