@@ -7,7 +7,7 @@ use anyhow::Result;
 use futures::TryStreamExt as _;
 use harness::large::load::send;
 use k8s_openapi::api::core::v1::Pod;
-use kube::runtime::watcher::{self, Event, watcher};
+use kube::runtime::watcher::{self, Event};
 use kube::{Api, Client};
 use serde_json::{Value, json};
 
@@ -53,7 +53,7 @@ pub fn prepare(pod: &mut Value, drained: &[String]) {
 pub async fn run(client: Client, others: Vec<String>, startup: Startup) -> Result<()> {
     let pods: Api<Pod> = Api::all(client.clone());
     let replaced = AtomicUsize::new(0);
-    let terminating = watcher(pods, watcher::Config::default().labels("drained=yes"))
+    let terminating = super::watch::events(pods, watcher::Config::default().labels("drained=yes"))
         .map_err(anyhow::Error::from)
         .try_filter_map(|event| async move {
             let (Event::Apply(pod) | Event::InitApply(pod)) = event else { return Ok(None) };

@@ -12,6 +12,7 @@ mod requests;
 mod size;
 mod standing;
 mod times;
+mod watch;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;

@@ -7,7 +7,7 @@ use anyhow::Result;
 use futures::TryStreamExt as _;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::config::{KubeConfigOptions, Kubeconfig};
-use kube::runtime::watcher::{self, Event, watcher};
+use kube::runtime::watcher::{self, Event};
 use kube::{Api, Client, Config, ResourceExt as _};
 
 /// Starts it on a thread of its own, because the simulated kubelets keep the others busy. It ends with the API server.
@@ -24,7 +24,7 @@ async fn run(kubeconfig: PathBuf) -> Result<()> {
     let client = Client::try_from(config)?;
     let mut room: HashMap<(String, String), i32> = HashMap::new();
     let budgets: Api<PodDisruptionBudget> = Api::all(client.clone());
-    let mut events = std::pin::pin!(watcher(budgets, watcher::Config::default()));
+    let mut events = std::pin::pin!(super::watch::events(budgets, watcher::Config::default()));
     while let Some(event) = events.try_next().await? {
         let (Event::InitApply(budget) | Event::Apply(budget)) = event else { continue };
         let (namespace, name) = (budget.namespace().unwrap_or_default(), budget.name_any());
