@@ -5,7 +5,7 @@ use drainplan::api::{PlanPhase, names};
 use harness::{CaseEnv, PlanRun, Template, cordoned};
 use serde_json::{Value, json};
 
-use super::case::{Case, alone, shared};
+use super::case::{Case, alone, own, shared};
 use super::fleet::{boot, label, maintaining, make_members, reboot, set_crashing, with_agents};
 use super::new_plans::answers;
 use super::paste::{paste, printed, run_confirmed};
@@ -16,7 +16,8 @@ pub fn cases() -> Vec<Case> {
         alone!(490, pasted_commands_correct_a_first_install),
         shared!(491, pasted_commands_let_a_node_go_on),
         shared!(492, a_pasted_retry_starts_one_that_waits),
-        shared!(493, pasted_commands_reboot_for_a_cve),
+        // The status offers that command only while no node of the cluster is going down.
+        own!(493, pasted_commands_reboot_for_a_cve),
         shared!(494, a_pasted_uncordon_returns_a_node_that_was_kept_out),
         shared!(498, a_reboot_takes_short_names_and_keeps_its_reason),
         shared!(499, a_pasted_cordon_keeps_pods_off_a_broken_node),
