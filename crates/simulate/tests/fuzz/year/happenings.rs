@@ -238,6 +238,12 @@ impl Year {
             self.give_the_database_nodes();
         }
         match happening {
+            // Promise 3 does not cover the deletion of a broken Node, so the cloud waits until the version is corrected. Case 481 tests that limit.
+            Happening::Step(ScenarioStep::DeleteNode(name))
+                if self.broken.as_ref().is_some_and(|broken| broken.contains(&name)) =>
+            {
+                self.after(DAY, Happening::Step(ScenarioStep::DeleteNode(name)));
+            }
             Happening::Step(step) => self.world.apply(step),
             Happening::PatchDay => self.patch_all(),
             Happening::Patch(name) => self.patch(name),

@@ -240,10 +240,7 @@ impl<'f> Judge<'f> {
     /// Checks what takes time to go wrong.
     pub fn look(&mut self, year: &Year) -> Verdict {
         if let Some(broken) = year.broken.as_ref().filter(|broken| !broken.is_empty()) {
-            // docs/limits.md: a plan goes on after the first broken Node that a tool deletes.
-            let is_gone = |name: &String| year.world.store().cluster().node(name).is_none();
-            let follows_loss = broken.len() == 2 && broken.iter().any(is_gone);
-            hold_unless(BAD_UPDATE, follows_loss, broken.len() == 1, || format!("{broken:?}"))?;
+            hold(BAD_UPDATE, broken.len() == 1, || format!("{broken:?}"))?;
         }
         self.named.retain(|(budget, _)| year.blocked.contains_key(budget.as_str()));
         self.fine.look(year)?;
