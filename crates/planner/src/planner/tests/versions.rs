@@ -262,7 +262,7 @@ fn before_the_request(repeat: &str, target: Option<&str>, is_empty: bool) -> Wor
 }
 
 #[test]
-fn a_new_version_passes_the_gates_also_on_a_started_node() {
+fn a_new_version_must_pass_the_gates_on_a_started_node() {
     for (repeat, target) in [("WhenNeeded", Some("1.37.3")), ("Once", Some("1.37.3")), ("Once", None)] {
         for is_empty in [false, true] {
             let mut world = before_the_request(repeat, target, is_empty);
