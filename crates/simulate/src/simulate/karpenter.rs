@@ -15,6 +15,7 @@ use super::state::{Event, Origin, WorldState};
 use super::store::whole_second;
 use super::{machines, maintenance, scheduler};
 use crate::api::names;
+use crate::budget::holds_for_karpenter;
 use crate::cluster::{Karpenter, Machine, NODE_POOL, Node, ObjectEvent, Pod, REMOVAL_TAINTS, Taint, Text};
 
 const POLL: Duration = Duration::from_secs(10);
@@ -93,9 +94,7 @@ fn leaving_pods(world: &WorldState, node: &Node) -> Vec<Arc<Pod>> {
 
 fn is_blocked(world: &WorldState, node: &Node) -> bool {
     let cluster = world.store.cluster();
-    leaving_pods(world, node)
-        .iter()
-        .any(|pod| cluster.budgets_of(pod).any(|budget| budget.status.disruptions_allowed == 0))
+    cluster.pods_on(&node.name).any(|pod| holds_for_karpenter(cluster, pod))
 }
 
 fn begin(world: &mut WorldState, node: &Node, model: &mut KarpenterState) -> Replacement {

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use crate::api::words::{count, plural};
 use crate::api::{Command, Message, PlanDuration, Remedy, compose, names, visible_line};
-use crate::cluster::{Machine, Pod, Refusal};
+use crate::cluster::{Machine, Pdb, Pod, Refusal};
 
 pub const REPLACED: &str = "Karpenter has deleted the node";
 
@@ -54,8 +54,9 @@ fn last_refusal(refusal: Option<&Refusal>) -> Option<Message> {
 }
 
 /// It is the turn of a node, and Karpenter has not taken it.
-pub fn awaiting_karpenter(refusal: Option<&Refusal>) -> Message {
-    compose!("waits for Karpenter to begin{}", last_refusal(refusal))
+pub fn awaiting_karpenter(blocker: Option<&Pdb>, refusal: Option<&Refusal>) -> Message {
+    let blocker = blocker.map(|budget| format!(", which PDB {}/{} prevents", budget.namespace, budget.name));
+    compose!("waits for Karpenter to begin{}{}", blocker, last_refusal(refusal))
 }
 
 /// Karpenter has taken a node. `joining` is the machine that it waits for.

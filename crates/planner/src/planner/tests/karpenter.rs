@@ -208,6 +208,18 @@ fn the_status_repeats_karpenters_reason() {
     assert!(world.said_of("a").ends_with("Karpenter said: No allowed disruptions due to blocking budget"));
 }
 
+/// A forecast has no Events of Karpenter, and a real Event can be older than the turn of the node.
+#[test]
+fn the_status_names_the_budget_that_keeps_karpenter_from_beginning() {
+    let mut world = pool(&json!({})).service("web", &["a", "b"], Some(("maxUnavailable", 1)));
+    world.run(None);
+    assert_eq!(world.said_of("a"), "waits for Karpenter to begin; 1 pod left");
+    world.crash("web-1");
+    world.after(1);
+    let said = world.said_of("a");
+    assert!(said.starts_with("waits for Karpenter to begin, which PDB shop/web prevents;"), "{said}");
+}
+
 #[test]
 fn a_node_that_karpenter_has_taken_by_itself_uses_the_slot() {
     let mut world = pool(&json!({}));

@@ -6,6 +6,7 @@
 use jiff::Timestamp;
 
 use crate::api::{Message, NodeReason, NodeStage};
+use crate::budget::holds_for_karpenter;
 use crate::cluster::{Machine, NODE_POOL, Node};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
@@ -70,5 +71,8 @@ fn awaited(ctx: &Context<'_>, node: &Node, since: Option<Timestamp>) -> Message 
     if node.has_removal_taint() || joining.is_some() {
         return messages::being_replaced(joining);
     }
-    messages::awaiting_karpenter(karpenter.and_then(|all| all.refusal(node, since)))
+    let held = ctx.cluster.pods_on(&node.name).filter(|pod| holds_for_karpenter(ctx.cluster, pod));
+    let blocker = held.flat_map(|pod| ctx.cluster.budgets_of(pod)).min_by_key(|budget| budget.key());
+    let refusal = karpenter.and_then(|all| all.refusal(node, since));
+    messages::awaiting_karpenter(blocker.map(AsRef::as_ref), refusal)
 }
