@@ -69,7 +69,8 @@ async fn stateful_add_ons(env: &CaseEnv) -> Result<[Operator; 2]> {
         claim(env, name).await?;
         env.namespace.stateful_set(name, 1, &Template::new().claim(name)).await?;
     }
-    let database = operate(env, &CLUSTERS, ("db", 3), Template::new(), Behavior::SwitchOver).await?;
+    // A primary can only hand its role to an instance on another node.
+    let database = operate(env, &CLUSTERS, ("db", 3), Template::new().apart(), Behavior::SwitchOver).await?;
     env.namespace.budget_allows("db", 2, 1).await?;
     for name in ["logs", "registry"] {
         env.namespace.all_ready(name, 1).await?;
