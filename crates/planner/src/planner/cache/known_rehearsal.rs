@@ -12,6 +12,8 @@ use crate::planner::draft::foreseen::{Foreseen, Impact};
 #[derive(Debug, Default)]
 pub struct KnownRehearsal {
     pub generation: Option<i64>,
+    /// Whether the controller took over during a run. It then knows neither the nodes in progress nor the time before their drains.
+    pub began_in_run: bool,
     /// When the next nodes are checked.
     pub due: Timestamp,
     /// The nodes that this pass has yet to check.

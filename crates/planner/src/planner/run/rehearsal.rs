@@ -49,17 +49,20 @@ pub fn foresee(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Foreseen {
         return Foreseen::default();
     }
     let generation = draft.plan.metadata.generation;
+    let began_in_run = known.is_none() && !draft.is_waiting();
     let mut known = known
-        .filter(|known| known.generation == generation)
-        .unwrap_or_else(|| KnownRehearsal { generation, ..KnownRehearsal::default() });
+        .filter(|known| known.generation == generation && !(known.began_in_run && draft.is_waiting()))
+        .unwrap_or_else(|| KnownRehearsal { generation, began_in_run, ..KnownRehearsal::default() });
     if ctx.now >= known.due && !draft.findings.hooks.lacks_answers {
         check_next(draft, ctx, &mut known);
     }
     if !known.left.is_empty() {
         ctx.wake(known.due);
     }
-    let mut foreseen = known.result.clone().unwrap_or(written);
-
+    let mut foreseen = known.result.clone().unwrap_or_else(|| written.clone());
+    if known.began_in_run {
+        keep_blocked_nodes(&mut foreseen, written);
+    }
     if !draft.is_waiting() {
         foreseen.impact.clear();
     }
@@ -73,6 +76,16 @@ fn as_written(status: &DrainPlanStatus) -> Foreseen {
         causes: status.would_block.clone(),
         impact: status.impact.clone(),
         problems: status.problems().iter().filter(|problem| problem.foreseen).cloned().collect(),
+    }
+}
+
+/// Repeats what the previous leader has said about blocked nodes.
+fn keep_blocked_nodes(foreseen: &mut Foreseen, written: Foreseen) {
+    let is_about_them = |it: &PlanWarning| it.known_reason() == Some(WarningReason::NodesWouldBlock);
+    if let Some(warning) = written.warnings.into_iter().find(is_about_them) {
+        foreseen.warnings.retain(|it| !is_about_them(it));
+        foreseen.warnings.insert(0, warning);
+        foreseen.causes = written.causes;
     }
 }
 

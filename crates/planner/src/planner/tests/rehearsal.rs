@@ -118,6 +118,22 @@ fn a_run_does_not_make_a_warning_news_again() {
     );
 }
 
+/// Each decision of this world is that of a new leader.
+#[test]
+fn a_new_leader_keeps_the_warning_about_the_nodes_in_progress() {
+    let mut world = weekly(&json!({"windows": null})).service("db", &["a", "b"], Some(("maxUnavailable", 1)));
+    world.set_pod("db-1", |pod| (pod.ready, pod.created) = (false, None));
+    world.report_budgets();
+    world.after(3600);
+    assert_eq!(world.status("p").would_block, ["BudgetUnhealthy of shop/db"]);
+    for name in ["a", "b"] {
+        world.add_label(name, names::REBOOT_REQUIRED, "true");
+    }
+    world.run(None);
+    assert_eq!(world.in_progress(), ["a"]);
+    assert_eq!(world.status("p").would_block, ["BudgetUnhealthy of shop/db"]);
+}
+
 #[test]
 fn the_sign_of_an_agent_counts_while_its_pod_is_ready() {
     let mut world = weekly(&json!({}));
