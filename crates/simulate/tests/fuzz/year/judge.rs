@@ -211,10 +211,7 @@ impl<'f> Judge<'f> {
         let before = self.sent.insert(text.clone(), now);
         let is_reminder = notice.verb == "has failed"
             && before.is_some_and(|before| now.as_second() - before.as_second() >= (DAY * 6).as_secs());
-        let subjects =
-            notice.problems.iter().flat_map(|problem| problem.nodes.iter().chain(&problem.objects));
-        let subjects = subjects.cloned().collect::<Vec<_>>().join(" ");
-        let has_changed = before.is_some_and(|before| year.has_changed_for(&subjects, before));
+        let has_changed = before.is_some_and(|before| year.has_changed_for(&subjects(notice), before));
         hold_unless(NEWS, has_done_work || is_reminder || has_changed, before.is_none(), || {
             format!("after {before:?} again: {text}")
         })
@@ -298,6 +295,15 @@ impl<'f> Judge<'f> {
             format!("{} has needed {} since {}: {status:?}", node.name, plan.name_any(), need.since)
         })
     }
+}
+
+/// Returns what a message is about: the nodes and objects that have a problem, and those on which the reader must act.
+fn subjects(notice: &Notice) -> String {
+    let of_problems = notice.problems.iter().flat_map(|problem| {
+        let remedies = problem.message.remedies.iter().map(|remedy| &remedy.text);
+        problem.nodes.iter().chain(&problem.objects).chain(remedies)
+    });
+    of_problems.cloned().collect::<Vec<_>>().join(" ")
 }
 
 /// Whether a node was left cordoned for a failure. A suspension leaves a node without a result.
