@@ -12,14 +12,16 @@ use crate::planner::draft::foreseen::{Foreseen, Impact};
 #[derive(Debug, Default)]
 pub struct KnownRehearsal {
     pub generation: Option<i64>,
-    /// Whether the controller took over during a run. It then knows neither the nodes in progress nor the time before their drains.
-    pub began_in_run: bool,
     /// When the next nodes are checked.
     pub due: Timestamp,
     /// The nodes that this pass has yet to check.
     pub left: Vec<Text>,
     /// What would block each node that something would block.
     pub blocked: BTreeMap<Text, Box<[Obstacle]>>,
+    /// The causes that the previous leader has found. They are older than the drains in progress.
+    pub inherited_causes: Vec<String>,
+    /// The nodes that were in progress when this leader took over. Those causes stay until it has checked these nodes too.
+    pub unseen: Vec<Text>,
     /// The impact of the nodes that this pass has checked.
     pub impact: Impact,
     /// The result of the last complete pass.

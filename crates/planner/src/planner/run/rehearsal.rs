@@ -17,7 +17,7 @@ use crate::planner::cache::long_preflight::CheckedNode;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::draft::findings::Stall;
-use crate::planner::draft::foreseen::Foreseen;
+use crate::planner::draft::foreseen::{Foreseen, Impact};
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::node_health::NodeHealth;
 use crate::planner::draft::plan::PlanDraft;
@@ -49,20 +49,24 @@ pub fn foresee(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Foreseen {
         return Foreseen::default();
     }
     let generation = draft.plan.metadata.generation;
-    let began_in_run = known.is_none() && !draft.is_waiting();
-    let mut known = known
-        .filter(|known| known.generation == generation && !(known.began_in_run && draft.is_waiting()))
-        .unwrap_or_else(|| KnownRehearsal { generation, began_in_run, ..KnownRehearsal::default() });
+    let mut known = match known {
+        Some(known) if known.generation == generation => known,
+        None if !written.causes.is_empty() => KnownRehearsal {
+            generation,
+            inherited_causes: written.causes.clone(),
+            unseen: ctx.taken.holders.keys().cloned().collect(),
+            ..KnownRehearsal::default()
+        },
+        _ => KnownRehearsal { generation, ..KnownRehearsal::default() },
+    };
     if ctx.now >= known.due && !draft.findings.hooks.lacks_answers {
         check_next(draft, ctx, &mut known);
     }
-    if !known.left.is_empty() {
+    if !known.left.is_empty() || !known.unseen.is_empty() {
         ctx.wake(known.due);
     }
-    let mut foreseen = known.result.clone().unwrap_or_else(|| written.clone());
-    if known.began_in_run {
-        keep_blocked_nodes(&mut foreseen, written);
-    }
+    let mut foreseen = known.result.clone().unwrap_or(written);
+
     if !draft.is_waiting() {
         foreseen.impact.clear();
     }
@@ -76,16 +80,6 @@ fn as_written(status: &DrainPlanStatus) -> Foreseen {
         causes: status.would_block.clone(),
         impact: status.impact.clone(),
         problems: status.problems().iter().filter(|problem| problem.foreseen).cloned().collect(),
-    }
-}
-
-/// Repeats what the previous leader has said about blocked nodes.
-fn keep_blocked_nodes(foreseen: &mut Foreseen, written: Foreseen) {
-    let is_about_them = |it: &PlanWarning| it.known_reason() == Some(WarningReason::NodesWouldBlock);
-    if let Some(warning) = written.warnings.into_iter().find(is_about_them) {
-        foreseen.warnings.retain(|it| !is_about_them(it));
-        foreseen.warnings.insert(0, warning);
-        foreseen.causes = written.causes;
     }
 }
 
@@ -115,6 +109,8 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
 
     if known.left.is_empty() {
         known.left = trial.pending_nodes().cloned().collect();
+        known.impact = Impact::default();
+        known.unseen.retain(|name| ctx.taken.holders.contains_key(name) && trial.is_pending(name));
     }
     for name in known.left.split_off(known.left.len().saturating_sub(AT_ONCE)) {
         // A node that a plan holds keeps its last result.
@@ -122,7 +118,8 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
             check_node(&trial, ctx, known, name, wait);
         }
     }
-    if known.left.is_empty() {
+    if known.left.is_empty() && known.unseen.is_empty() {
+        known.inherited_causes.clear();
         known.blocked.retain(|name, _| trial.is_pending(name));
         let nodes: Vec<Text> = trial.pending_nodes().cloned().collect();
         known.result = Some(sum_up(draft, ctx, known, &nodes));
@@ -130,7 +127,8 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
         // The next nodes have other pods, so these judgements would only fill the cache.
         ctx.explainer.forget();
     }
-    known.due = after(ctx.now, if known.result.is_none() { SHORT_PAUSE } else { PAUSE });
+    let is_in_first_pass = known.result.is_none() && known.unseen.is_empty();
+    known.due = after(ctx.now, if is_in_first_pass { SHORT_PAUSE } else { PAUSE });
 }
 
 /// Stores the obstacles and the impact of a node. `wait` is the time until the next window.
@@ -142,6 +140,7 @@ fn check_node(
     wait: SignedDuration,
 ) {
     let before = known.blocked.remove(&name).unwrap_or_default();
+    let before: Vec<&String> = before.iter().map(|it| &it.cause).chain(&known.inherited_causes).collect();
     let Some(node) = ctx.cluster.node(&name).filter(|node| is_rehearsed(trial, ctx, node)) else { return };
     let Some(mut checked) = preflight::check(trial, ctx, &name) else { return };
     let mut found = obstacles(trial, ctx, &name, &checked, &before, wait);
@@ -182,12 +181,12 @@ fn obstacles(
     ctx: &Context<'_>,
     name: &Text,
     checked: &CheckedNode,
-    before: &[Obstacle],
+    before: &[&String],
     until_window: SignedDuration,
 ) -> Vec<Obstacle> {
     // What a drain in progress may have caused is gone before the next run, unless it was there before.
     let counts =
-        |cause: &str, may_be_of_drain: bool| !may_be_of_drain || before.iter().any(|old| old.cause == cause);
+        |cause: &str, may_be_of_drain: bool| !may_be_of_drain || before.iter().any(|old| *old == cause);
     let mut found: Vec<Obstacle> = Vec::new();
     let mut has_held_pods = false;
     for judged in checked.pods.iter().flat_map(|pods| &pods.pods) {

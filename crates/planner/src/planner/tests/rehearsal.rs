@@ -1,5 +1,7 @@
 //! A plan that waits says what would fail.
 
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+
 use super::machines::*;
 use super::*;
 
@@ -118,20 +120,44 @@ fn a_run_does_not_make_a_warning_news_again() {
     );
 }
 
-/// Each decision of this world is that of a new leader.
-#[test]
-fn a_new_leader_keeps_the_warning_about_the_nodes_in_progress() {
-    let mut world = weekly(&json!({"windows": null})).service("db", &["a", "b"], Some(("maxUnavailable", 1)));
+/// Returns a plan that warns about node a, because the other pod of its budget is broken. Each decision is that of a new leader.
+fn with_broken_database(changes: &Value) -> World {
+    let mut world = weekly(changes).service("db", &["a", "b"], Some(("maxUnavailable", 1)));
     world.set_pod("db-1", |pod| (pod.ready, pod.created) = (false, None));
     world.report_budgets();
     world.after(3600);
     assert_eq!(world.status("p").would_block, ["BudgetUnhealthy of shop/db"]);
+    world
+}
+
+#[test]
+fn a_new_leader_keeps_the_warning_during_a_run() {
+    let mut world = with_broken_database(&json!({"windows": null}));
     for name in ["a", "b"] {
         world.add_label(name, names::REBOOT_REQUIRED, "true");
     }
     world.run(None);
     assert_eq!(world.in_progress(), ["a"]);
     assert_eq!(world.status("p").would_block, ["BudgetUnhealthy of shop/db"]);
+}
+
+#[test]
+fn a_new_leader_keeps_the_warning_until_another_plan_has_released_the_node() {
+    let mut world = with_broken_database(&json!({}));
+    let written = world.status_of("p");
+    world.set_pod("db-1", |pod| pod.ready = true);
+    world.report_budgets();
+    let away = json!({"nodes": {"names": ["a"]}, "afterDrain": {"waitFor": "Release"}});
+    let mut world = world.plan("repair", &away);
+    world.run(Some("c"));
+    world.edit_plan("p", |plan| plan.status = written);
+    world.after(10);
+    assert!(world.claimed("a"));
+    assert_eq!(world.status("p").would_block, ["BudgetUnhealthy of shop/db"]);
+
+    world.edit_plan("repair", |plan| plan.metadata.deletion_timestamp = Some(Time(START)));
+    world.after(10);
+    assert!(!world.claimed("a") && world.status("p").would_block.is_empty());
 }
 
 #[test]
