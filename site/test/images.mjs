@@ -26,8 +26,8 @@ await take(drain, 'lab', '.presets', '#steps [aria-current]');
 const cluster = await open('lab/#cluster');
 const buffer = Buffer.from(JSON.stringify(dump(12, 10)));
 await cluster.locator('#files').setInputFiles({ name: 'cluster.json', mimeType: 'application/json', buffer });
-await cluster.locator('#forecast[aria-busy="false"] td code').first().waitFor({ timeout: 120_000 });
-await take(cluster, 'lab-cluster', '#sliders', '#forecast .timeline');
+await cluster.locator('#forecast[aria-busy="false"] .timeline').first().waitFor({ timeout: 120_000 });
+await take(cluster, 'lab-cluster', '#sliders', '#forecast .legend');
 
 await browser.close();
 server.kill();
