@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use crate::api::words::{count, plural};
+use crate::api::words::{count, list, plural};
 use crate::api::{Command, Message, PlanDuration, Remedy, compose, names, visible_line};
 use crate::cluster::{Machine, Pdb, Pod, Refusal};
 
@@ -54,9 +54,31 @@ fn last_refusal(refusal: Option<&Refusal>) -> Option<Message> {
 }
 
 /// It is the turn of a node, and Karpenter has not taken it.
-pub fn awaiting_karpenter(blocker: Option<&Pdb>, refusal: Option<&Refusal>) -> Message {
-    let blocker = blocker.map(|budget| format!(", which PDB {}/{} prevents", budget.namespace, budget.name));
-    compose!("waits for Karpenter to begin{}{}", blocker, last_refusal(refusal))
+pub fn awaiting_karpenter(obstacle: Option<Message>, refusal: Option<&Refusal>) -> Message {
+    // An obstacle is the present state, and Karpenter's last Event repeats it or is older.
+    compose!("waits for Karpenter to begin{}", obstacle.or_else(|| last_refusal(refusal)))
+}
+
+pub fn prevented_by(pod: &Pod, cause: &Message) -> Message {
+    compose!(", which pod {}/{} prevents: {}", pod.namespace, pod.name, cause)
+}
+
+/// Describes the budgets of a pod that a plan would evict, or leave on its node.
+pub fn as_karpenter_reads(budgets: &[&Pdb]) -> Message {
+    let [budget] = budgets else {
+        let names: Vec<String> = budgets.iter().map(|it| format!("{}/{}", it.namespace, it.name)).collect();
+        return compose!("the PDBs {} all select it", list(&names))
+            .with(Remedy::other("let only one PDB select the pod"));
+    };
+    let command = Command::kubectl(["describe", &format!("pdb/{}", budget.name), "-n", &budget.namespace]);
+    compose!(
+        "the status of PDB {}/{} allows no disruption (healthy {}, desired {}), and Karpenter reads only that",
+        budget.namespace,
+        budget.name,
+        budget.status.current_healthy,
+        budget.status.desired_healthy
+    )
+    .with(Remedy::run("repair its unready pods, or lower what it requires", command))
 }
 
 /// Karpenter has taken a node. `joining` is the machine that it waits for.

@@ -217,7 +217,26 @@ fn the_status_names_the_budget_that_keeps_karpenter_from_beginning() {
     world.crash("web-1");
     world.after(1);
     let said = world.said_of("a");
-    assert!(said.starts_with("waits for Karpenter to begin, which PDB shop/web prevents;"), "{said}");
+    assert!(
+        said.starts_with("waits for Karpenter to begin, which pod shop/web-0 prevents: PDB shop/web")
+            && said.contains("expected 2, healthy 1, desired 1")
+            && said.contains("kubectl describe pod/web-1"),
+        "{said}"
+    );
+}
+
+#[test]
+fn karpenter_also_waits_for_a_pod_that_the_server_would_evict() {
+    let mut world = pool(&json!({})).service("web", &["a", "b"], Some(("maxUnavailable", 1)));
+    world.run(None);
+    world.crash("web-0");
+    world.after(1);
+    let said = world.said_of("a");
+    assert!(
+        said.contains("the status of PDB shop/web allows no disruption (healthy 1, desired 1)")
+            && said.contains("kubectl describe pdb/web -n shop"),
+        "{said}"
+    );
 }
 
 #[test]

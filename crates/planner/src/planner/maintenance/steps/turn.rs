@@ -3,12 +3,15 @@
 //! The plan cordons the node at 22:00, and lifts its hold. Ten seconds later Karpenter taints it, and starts a new node. When that one is
 //! initialized, Karpenter evicts the pods, and deletes the old node at 22:04. The plan evicts nothing, and only says why pods wait.
 
+use std::cmp::Reverse;
+
 use jiff::Timestamp;
 
 use crate::api::{Message, NodeReason, NodeStage};
 use crate::budget::holds_for_karpenter;
-use crate::cluster::{Machine, NODE_POOL, Node};
+use crate::cluster::{Machine, NODE_POOL, Node, Pod};
 use crate::planner::context::Context;
+use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::maintenance::next::{Effect, Evidence, next};
 use crate::planner::maintenance::state::MaintenanceState;
@@ -40,8 +43,8 @@ pub fn step(
         step.state.drained_at = Some(ctx.now);
         return Next::Done(Some(messages::REPLACED.into()));
     };
-    step.pods = Some(judge::pods_of(node, ctx, draft));
-    let cause = awaited(ctx, node, step.state.started_at);
+    let pods = step.pods.insert(judge::pods_of(node, ctx, draft));
+    let cause = awaited(ctx, node, pods, step.state.started_at);
     let overdue = || messages::not_replaced_in_time(&draft.plan.spec.node_timeout(), &cause);
     let stage =
         if state == MaintenanceState::Leaving { NodeStage::Replacing } else { NodeStage::AwaitingKarpenter };
@@ -58,7 +61,7 @@ pub fn step(
 }
 
 /// Says what Karpenter does with a node.
-fn awaited(ctx: &Context<'_>, node: &Node, since: Option<Timestamp>) -> Message {
+fn awaited(ctx: &Context<'_>, node: &Node, pods: &EvictablePods, since: Option<Timestamp>) -> Message {
     let karpenter = ctx.cluster.karpenter.as_deref();
     let pool = node.labels.get(NODE_POOL);
     // Karpenter may have taken the node, and started its machine, before the turn began.
@@ -71,8 +74,22 @@ fn awaited(ctx: &Context<'_>, node: &Node, since: Option<Timestamp>) -> Message 
     if node.has_removal_taint() || joining.is_some() {
         return messages::being_replaced(joining);
     }
+    messages::awaiting_karpenter(
+        obstacle(ctx, node, pods),
+        karpenter.and_then(|all| all.refusal(node, since)),
+    )
+}
+
+/// Describes the worst of the pods whose budgets keep Karpenter from beginning.
+fn obstacle(ctx: &Context<'_>, node: &Node, pods: &EvictablePods) -> Option<Message> {
+    let wait_of = |pod: &Pod| {
+        pods.find(&pod.uid)?.judgement.wait.as_ref().filter(|wait| wait.reason.is_about_budgets())
+    };
     let held = ctx.cluster.pods_on(&node.name).filter(|pod| holds_for_karpenter(ctx.cluster, pod));
-    let blocker = held.flat_map(|pod| ctx.cluster.budgets_of(pod)).min_by_key(|budget| budget.key());
-    let refusal = karpenter.and_then(|all| all.refusal(node, since));
-    messages::awaiting_karpenter(blocker.map(AsRef::as_ref), refusal)
+    let pod = held.min_by_key(|pod| (Reverse(wait_of(pod).map(|wait| wait.outlook)), pod.key()))?;
+    let cause = match wait_of(pod) {
+        Some(wait) => messages::of_wait(wait, false),
+        None => messages::as_karpenter_reads(&Vec::from_iter(ctx.cluster.budgets_of(pod).map(AsRef::as_ref))),
+    };
+    Some(messages::prevented_by(pod, &cause))
 }
