@@ -138,6 +138,13 @@ impl Problem {
         self.nodes.iter().any(|name| name == node)
     }
 
+    /// Whether the problem is one of the causes of the warning `NodesWouldBlock`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_foreseen_cause(&self) -> bool {
+        self.foreseen && self.is_error() && self.warning_reason().is_none()
+    }
+
     /// Returns what stays the same for as long as the problem lasts.
     #[must_use]
     pub fn identity(&self) -> (&str, &[String], &[String]) {

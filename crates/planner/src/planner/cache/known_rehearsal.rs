@@ -18,9 +18,9 @@ pub struct KnownRehearsal {
     pub left: Vec<Text>,
     /// What would block each node that something would block.
     pub blocked: BTreeMap<Text, Box<[Obstacle]>>,
-    /// The causes that the previous leader has found. They are older than the drains in progress.
-    pub inherited_causes: Vec<String>,
-    /// The nodes that were in progress when this leader took over. Those causes stay until it has checked these nodes too.
+    /// What the previous leader has said about blocked nodes. These causes are older than the drains in progress.
+    pub inherited: Foreseen,
+    /// The nodes in progress that may have those causes. The causes stay until this leader has checked these nodes too.
     pub unseen: Vec<Text>,
     /// The impact of the nodes that this pass has checked.
     pub impact: Impact,

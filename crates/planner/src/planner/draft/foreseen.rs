@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::words::MAX_NAMES;
-use crate::api::{PlanWarning, Problem};
+use crate::api::{PlanWarning, Problem, WarningReason};
 use crate::planner::messages::impact::{self, Outage};
 use crate::planner::messages::remedies;
 
@@ -80,6 +80,33 @@ pub struct Foreseen {
 }
 
 impl Foreseen {
+    /// Returns only what is said about blocked nodes.
+    pub fn about_blocked_nodes(mut self) -> Self {
+        self.warnings.retain(|it| it.known_reason() == Some(WarningReason::NodesWouldBlock));
+        self.problems.retain(|it| it.has(WarningReason::NodesWouldBlock) || it.is_foreseen_cause());
+        Self { impact: Vec::new(), ..self }
+    }
+
+    /// Whether a node may have one of the causes. The status of a run has no problems about them, and a list of nodes can be cut.
+    pub fn may_block(&self, node: &str) -> bool {
+        let mut causes = self.problems.iter().filter(|it| it.is_foreseen_cause()).peekable();
+        causes.peek().is_none() || causes.any(|it| it.is_on(node) || it.nodes.len() >= Problem::MAX_NODES)
+    }
+
+    /// Adds the causes of an earlier result about blocked nodes. Without a new cause, that result stays as it is.
+    pub fn keep_causes_of(&mut self, earlier: &Self) {
+        if self.causes.iter().all(|cause| earlier.causes.contains(cause)) {
+            self.clone_from(earlier);
+            return;
+        }
+        let causes = earlier.causes.iter().filter(|cause| !self.causes.contains(cause));
+        self.causes.extend(Vec::from_iter(causes.cloned()));
+        let is_told = |old: &Problem| {
+            self.problems.iter().any(|it| (&it.reason, &it.objects) == (&old.reason, &old.objects))
+        };
+        self.problems.extend(Vec::from_iter(earlier.problems.iter().filter(|old| !is_told(old)).cloned()));
+    }
+
     /// Adds the impact of a plan. A shortened list gets the command for the whole one.
     pub fn add_impact(&mut self, impact: &Impact, plan: &str) {
         let problems = impact.problems();

@@ -349,8 +349,7 @@ fn about_next_run(status: &DrainPlanStatus) -> Vec<Candidate> {
         let mut problems = vec![(String::new(), warning.reason.clone())];
         if warning.known_reason() == Some(WarningReason::NodesWouldBlock) {
             problems.extend(would_block(status).map(|cause| (String::new(), cause)));
-            let is_cause = |it: &&Problem| it.foreseen && it.is_error() && it.warning_reason().is_none();
-            told.extend(status.problems().iter().filter(is_cause).cloned());
+            told.extend(status.problems().iter().filter(|it| it.is_foreseen_cause()).cloned());
         }
         let verb = if warning.is_of_rehearsal() {
             "has a warning about its next run"

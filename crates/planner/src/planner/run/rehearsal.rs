@@ -53,8 +53,8 @@ pub fn foresee(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Foreseen {
         Some(known) if known.generation == generation => known,
         None if !written.causes.is_empty() => KnownRehearsal {
             generation,
-            inherited_causes: written.causes.clone(),
-            unseen: ctx.taken.holders.keys().cloned().collect(),
+            inherited: written.clone().about_blocked_nodes(),
+            unseen: ctx.taken.holders.keys().filter(|name| written.may_block(name)).cloned().collect(),
             ..KnownRehearsal::default()
         },
         _ => KnownRehearsal { generation, ..KnownRehearsal::default() },
@@ -118,8 +118,7 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
             check_node(&trial, ctx, known, name, wait);
         }
     }
-    if known.left.is_empty() && known.unseen.is_empty() {
-        known.inherited_causes.clear();
+    if known.left.is_empty() {
         known.blocked.retain(|name, _| trial.is_pending(name));
         let nodes: Vec<Text> = trial.pending_nodes().cloned().collect();
         known.result = Some(sum_up(draft, ctx, known, &nodes));
@@ -127,8 +126,7 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
         // The next nodes have other pods, so these judgements would only fill the cache.
         ctx.explainer.forget();
     }
-    let is_in_first_pass = known.result.is_none() && known.unseen.is_empty();
-    known.due = after(ctx.now, if is_in_first_pass { SHORT_PAUSE } else { PAUSE });
+    known.due = after(ctx.now, if known.result.is_none() { SHORT_PAUSE } else { PAUSE });
 }
 
 /// Stores the obstacles and the impact of a node. `wait` is the time until the next window.
@@ -140,7 +138,7 @@ fn check_node(
     wait: SignedDuration,
 ) {
     let before = known.blocked.remove(&name).unwrap_or_default();
-    let before: Vec<&String> = before.iter().map(|it| &it.cause).chain(&known.inherited_causes).collect();
+    let before: Vec<&String> = before.iter().map(|it| &it.cause).chain(&known.inherited.causes).collect();
     let Some(node) = ctx.cluster.node(&name).filter(|node| is_rehearsed(trial, ctx, node)) else { return };
     let Some(mut checked) = preflight::check(trial, ctx, &name) else { return };
     let mut found = obstacles(trial, ctx, &name, &checked, &before, wait);
@@ -315,6 +313,12 @@ fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, 
         });
         foreseen.problems.push(Problem::error(reason, "").titled(summary));
         foreseen.problems.extend(blockers.into_iter().take(MAX_CAUSES));
+    }
+    if known.unseen.is_empty() {
+        known.inherited = Foreseen::default();
+    } else {
+        foreseen.keep_causes_of(&known.inherited);
+        foreseen.causes.truncate(MAX_CAUSES);
     }
     let mut checks = draft.findings.hooks.checks.iter().map(|(check, _)| check);
     let check = checks.find(|check| {

@@ -1,5 +1,7 @@
 //! A plan that waits says what would fail.
 
+use std::collections::BTreeSet;
+
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::machines::*;
@@ -141,18 +143,62 @@ fn a_new_leader_keeps_the_warning_during_a_run() {
     assert_eq!(world.status("p").would_block, ["BudgetUnhealthy of shop/db"]);
 }
 
-#[test]
-fn a_new_leader_keeps_the_warning_until_another_plan_has_released_the_node() {
+/// Returns that plan after the repair of the database, while another plan holds a node.
+fn with_held_node(name: &str) -> World {
     let mut world = with_broken_database(&json!({}));
     let written = world.status_of("p");
     world.set_pod("db-1", |pod| pod.ready = true);
     world.report_budgets();
-    let away = json!({"nodes": {"names": ["a"]}, "afterDrain": {"waitFor": "Release"}});
+    let away = json!({"nodes": {"names": [name]}, "afterDrain": {"waitFor": "Release"}});
     let mut world = world.plan("repair", &away);
     world.run(Some("c"));
     world.edit_plan("p", |plan| plan.status = written);
     world.after(10);
-    assert!(world.claimed("a"));
+    assert!(world.claimed(name));
+    world
+}
+
+#[test]
+fn a_new_leader_does_not_wait_for_a_node_that_was_not_blocked() {
+    assert!(with_held_node("c").status("p").would_block.is_empty());
+}
+
+#[test]
+fn a_new_leader_reports_new_warnings_beside_the_inherited_one() {
+    let mut world = with_held_node("a");
+    world.set_node("c", |node| node.annotations.clear());
+    world.after(10);
+    assert_eq!(world.warned(), ["NodesWouldBlock", "NoRebootAgent"]);
+
+    let mut world = world.service("queue", &["b"], Some(("maxUnavailable", 0)));
+    world.after(10);
+    let status = world.status("p");
+    assert_eq!(status.would_block, ["BudgetNeverAllows of shop/queue", "BudgetUnhealthy of shop/db"]);
+    let causes = status.problems().iter().filter(|it| it.is_foreseen_cause());
+    assert_eq!(
+        BTreeSet::from_iter(causes.map(|it| it.objects.concat())),
+        ["shop/db".into(), "shop/queue".into()].into()
+    );
+    assert!(world.chat.last().is_some_and(|said| said.contains("shop/queue")), "{:#?}", world.chat);
+}
+
+/// Nobody knows what a command evicts, so only its age tells that the cause is not the command's work.
+#[test]
+fn a_new_leader_counts_an_inherited_cause_as_older_than_a_drain() {
+    let mut world = with_broken_database(&json!({}));
+    let claim =
+        format!("alice@host/uid-alice@host/1/{}/{}", world.now, world.now + SignedDuration::from_mins(3));
+    world.set_node("c", |node| {
+        node.unschedulable = true;
+        node.annotations.insert(names::CLAIM.into(), claim.into());
+    });
+    world.after(10);
+    assert_eq!(world.status("p").would_block, ["BudgetUnhealthy of shop/db"]);
+}
+
+#[test]
+fn a_new_leader_keeps_the_warning_until_another_plan_has_released_the_node() {
+    let mut world = with_held_node("a");
     assert_eq!(world.status("p").would_block, ["BudgetUnhealthy of shop/db"]);
 
     world.edit_plan("repair", |plan| plan.metadata.deletion_timestamp = Some(Time(START)));
