@@ -32,6 +32,10 @@ pub struct Create {
 #[command(group = clap::ArgGroup::new("which").args(["names", "selector", "nodes"]))]
 #[command(group = clap::ArgGroup::new("any").args(["names", "selector", "nodes", "plan"]).multiple(true).required(true))]
 #[command(mut_args(hide_other_work))]
+// clap would also list the hidden --nodes of the group.
+#[command(
+    override_usage = "kubectl drainplan reboot [OPTIONS] <NODE...|--selector <SELECTOR>|--plan <PLAN>>"
+)]
 pub struct Reboot {
     /// Names of the nodes, in the order of their reboots.
     #[arg(value_name = "NODE")]
