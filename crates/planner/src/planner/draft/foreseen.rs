@@ -99,12 +99,13 @@ impl Foreseen {
             self.clone_from(earlier);
             return;
         }
-        let causes = earlier.causes.iter().filter(|cause| !self.causes.contains(cause));
-        self.causes.extend(Vec::from_iter(causes.cloned()));
+        let causes: Vec<_> = earlier.causes.iter().filter(|it| !self.causes.contains(it)).cloned().collect();
         let is_told = |old: &Problem| {
             self.problems.iter().any(|it| (&it.reason, &it.objects) == (&old.reason, &old.objects))
         };
-        self.problems.extend(Vec::from_iter(earlier.problems.iter().filter(|old| !is_told(old)).cloned()));
+        let problems: Vec<_> = earlier.problems.iter().filter(|old| !is_told(old)).cloned().collect();
+        self.causes.extend(causes);
+        self.problems.extend(problems);
     }
 
     /// Adds the impact of a plan. A shortened list gets the command for the whole one.

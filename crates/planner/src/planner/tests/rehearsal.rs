@@ -176,7 +176,7 @@ fn a_new_leader_reports_new_warnings_beside_the_inherited_one() {
     assert_eq!(status.would_block, ["BudgetNeverAllows of shop/queue", "BudgetUnhealthy of shop/db"]);
     let causes = status.problems().iter().filter(|it| it.is_foreseen_cause());
     assert_eq!(
-        BTreeSet::from_iter(causes.map(|it| it.objects.concat())),
+        causes.map(|it| it.objects.concat()).collect::<BTreeSet<_>>(),
         ["shop/db".into(), "shop/queue".into()].into()
     );
     assert!(world.chat.last().is_some_and(|said| said.contains("shop/queue")), "{:#?}", world.chat);

@@ -89,7 +89,9 @@ fn obstacle(ctx: &Context<'_>, node: &Node, pods: &EvictablePods) -> Option<Mess
     let pod = held.min_by_key(|pod| (Reverse(wait_of(pod).map(|wait| wait.outlook)), pod.key()))?;
     let cause = match wait_of(pod) {
         Some(wait) => messages::of_wait(wait, false),
-        None => messages::as_karpenter_reads(&Vec::from_iter(ctx.cluster.budgets_of(pod).map(AsRef::as_ref))),
+        None => {
+            messages::as_karpenter_reads(&ctx.cluster.budgets_of(pod).map(AsRef::as_ref).collect::<Vec<_>>())
+        }
     };
     Some(messages::prevented_by(pod, &cause))
 }
