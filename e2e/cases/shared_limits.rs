@@ -3,27 +3,19 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Result, ensure};
-use drainplan::api::{NodePhase, NodeReason, PlanPhase, names};
-use harness::{CaseEnv, Check, Recorder, Template, cordoned, uid};
-use k8s_openapi::api::core::v1::Node;
-use kube::{Api, ResourceExt as _};
+use drainplan::api::{NodePhase, NodeReason, PlanPhase};
+use harness::{CaseEnv, Check, Template, cordoned, uid};
 use serde_json::json;
 
-use super::case::{Case, alone, shared};
+use super::case::{Case, own, shared};
 use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
-    vec![alone!(82, max_cordoned_nodes_limits_all_plans), shared!(83, leaves_a_pod_that_would_return)]
-}
-
-/// Counts the nodes that plans have left cordoned. They count for the limit until somebody uncordons them.
-async fn left_cordoned(env: &CaseEnv) -> Result<usize> {
-    let nodes = Recorder::<Node>::start(Api::all(env.client()), None).await?;
-    let drainplan_keys = [names::KEPT_CORDONED, names::LEFT_CORDONED];
-    let left = |node: &Node| {
-        cordoned(node) && drainplan_keys.iter().any(|mark| node.annotations().contains_key(*mark))
-    };
-    Ok(nodes.with(|record| record.now.values().filter(|node| left(node)).count()))
+    vec![
+        // The limit also counts the nodes that earlier cases have left cordoned.
+        own!(82, max_cordoned_nodes_limits_all_plans),
+        shared!(83, leaves_a_pod_that_would_return),
+    ]
 }
 
 /// `--max-cordoned-nodes` 2 with two plans of two nodes each: at most two nodes are cordoned, and the second plan says what it waits for.
@@ -40,9 +32,8 @@ async fn max_cordoned_nodes_limits_all_plans(env: CaseEnv) -> Result<()> {
         env.namespace.budget_allows(app, 4, 2).await?;
     }
     env.nodes(["spare"], 110).await?;
-    let limit = left_cordoned(&env).await? + LIMIT;
     env.installation.kill_controller().await?;
-    let limited = env.installation.controller.with(&["--max-cordoned-nodes", &limit.to_string()])?;
+    let limited = env.installation.controller.with(&["--max-cordoned-nodes", &LIMIT.to_string()])?;
     limited.start().await?;
     let watched = env.record_nodes().await?;
 
@@ -59,7 +50,7 @@ async fn max_cordoned_nodes_limits_all_plans(env: CaseEnv) -> Result<()> {
         }
         both.push(plan);
     }
-    let expected = format!("allows {limit} (maxCordonedNodes)");
+    let expected = format!("allows {LIMIT} (maxCordonedNodes)");
     let two = &both[1];
     two.until("waits for its turn", TIMEOUT, |status| {
         let message = &status.conditions.iter().map(|it| it.message.as_str()).collect::<Vec<_>>().join("; ");
