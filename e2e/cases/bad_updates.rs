@@ -190,11 +190,12 @@ async fn retry_waits_until_a_dead_node_is_repaired(env: CaseEnv) -> Result<()> {
     plan.shows("a healthy node", TIMEOUT, |status| status.stopped_by.iter().all(|it| it.problem.is_none()))
         .await?;
     answers(&env, &format!("retry {name} --dry-run"), 0, &["retrying 1 node"]).await?;
-    end(&env, &plan, a).await
+    plan.delete().await?;
+    env.set_cordon(a, false).await
 }
 
-/// Deletes the plan. The uncordon ends its wait for the last reboot.
+/// Deletes the plan, and lets the last node reboot, because its request outlives the plan.
 async fn end(env: &CaseEnv, plan: &PlanRun, last: &str) -> Result<()> {
-    env.set_cordon(last, false).await?;
-    plan.delete().await
+    plan.delete().await?;
+    reboot(env, "agent", last).await
 }

@@ -44,7 +44,11 @@ impl Case {
             CaseEnv::new(seat.installation_with(self.options).await?, &format!("e2e-{:02}", self.number))
                 .await?;
         let limit = if self.slow { SLOW_TIMEOUT } else { TIMEOUT };
-        let result = match timeout(limit, AssertUnwindSafe((self.run)(env.clone())).catch_unwind()).await {
+        let whole = async {
+            (self.run)(env.clone()).await?;
+            if self.need == Need::Own { Ok(()) } else { env.nodes_are_released().await }
+        };
+        let result = match timeout(limit, AssertUnwindSafe(whole).catch_unwind()).await {
             Ok(Ok(result)) => result.and_then(|()| env.ensure_all_compared(self.number)),
             Ok(Err(_)) => Err(anyhow!("the case panicked")),
             Err(_) => Err(anyhow!("the case did not end within {} s", limit.as_secs())),

@@ -445,7 +445,8 @@ async fn drain_ends_when_the_server_is_silent(env: CaseEnv) -> Result<()> {
     let said = text(&output);
     let wanted = "the API server has not answered for";
     ensure!(output.status.code() == Some(1) && said.contains(wanted), "{}: {said}", output.status);
-    Ok(())
+    // The command could not remove its claim.
+    env.delete_node(a).await
 }
 
 /// `kubectl drainplan drain --selector` empties 300 nodes with 600 pods; every pod is evicted once.

@@ -314,5 +314,6 @@ async fn node_pod_gets_the_evicted_pod_that_it_needs(env: CaseEnv) -> Result<()>
     set_crashing(&env, "agent", a, false).await?;
     env.node_in_maintenance(b).await?;
     ensure_order(&plan, &all, &[&[a], &[b]])?;
+    reboot(&env, "agent", b).await?;
     plan.delete().await
 }

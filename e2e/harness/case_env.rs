@@ -148,6 +148,20 @@ impl CaseEnv {
             .await
     }
 
+    /// Waits until no node of this case has a claim. Such a node would count toward the limits of later cases.
+    pub async fn nodes_are_released(&self) -> Result<()> {
+        let prefix = self.named("");
+        let recorder = self.record_nodes().await?;
+        recorder
+            .until("the case has left no claim on a node", TIMEOUT, |record| {
+                let ours = record.now.iter().filter(|(name, _)| name.starts_with(&prefix));
+                let claimed = ours.filter(|(_, node)| node.annotations().contains_key(names::CLAIM));
+                let claimed: Vec<&String> = claimed.map(|(name, _)| name).collect();
+                if claimed.is_empty() { Check::Found(()) } else { Check::NotYet(format!("{claimed:?}")) }
+            })
+            .await
+    }
+
     /// Fails when the node was ever cordoned, or when the controller wrote to it or evicted a pod of this case.
     pub fn ensure_untouched(&self, watched: &Recorder<Node>, node: &str) -> Result<()> {
         let was_cordoned = watched.with(|record| {
