@@ -32,13 +32,18 @@ const BINDING_DELAY: SignedDuration = SignedDuration::from_secs(10);
 /// How long an empty node waits for pods that may come back.
 const PATIENCE: SignedDuration = SignedDuration::from_secs(30);
 
-/// Records the pods that tolerate the cordon, on a node that starts now.
+/// Records the pods that the cordon does not keep away, on a node that starts now.
 ///
 /// Times have whole seconds. So only this list tells a pod from the second of the start from one that has come back in that second.
 pub fn begin(now: Timestamp, state: &mut NodeState, pods: &EvictablePods) {
+    let is_new = |pod: &Pod| pod.created.is_some_and(|created| created.as_second() >= now.as_second());
+    for pod in pods.pods.iter().map(|judged| &judged.pod).filter(|pod| pod.is_pinned() && is_new(pod)) {
+        if let Some(owner) = &pod.owner {
+            list_tolerating(state, pod, &owner.uid);
+        }
+    }
     for (pod, owner) in evicted(pods).filter(|(pod, _)| pod.tolerates_cordon()) {
-        let is_new = pod.created.is_some_and(|created| created.as_second() >= now.as_second());
-        if is_new || !has_owner(&state.tolerating, owner) {
+        if is_new(pod) || !has_owner(&state.tolerating, owner) {
             list_tolerating(state, pod, owner);
         }
     }
@@ -93,8 +98,8 @@ pub fn update(
 /// The wait ends at the node's deadline at the latest.
 pub fn awaited(ctx: &Context<'_>, state: &mut NodeState, deadline: Timestamp) -> Option<Message> {
     let cluster = ctx.cluster;
-    let mut owners = state.tolerating.iter().chain(&state.returned);
-    let owner = owners.find(|listed| !has_all_pods_bound(cluster, &listed.owner))?.owner.as_str();
+    let mut owners = state.tolerating.iter().chain(&state.returned).map(|listed| listed.owner.as_str());
+    let owner = owners.find(|owner| !has_all_pods_bound(cluster, owner) && !pins_its_pods(cluster, owner))?;
     let since = *state.empty_since.get_or_insert(ctx.now);
     let until = after(since, PATIENCE).min(deadline);
     ctx.waits_until(until).then(|| messages::may_return(name_of(cluster, owner).as_deref(), until))
@@ -121,7 +126,8 @@ pub fn refilled(
         node.unschedulable && draft.state.node(&node.name).is_some_and(|done| done.phase == NodePhase::Done)
     };
     let mut refilled = BTreeMap::new();
-    for pod in owners.into_iter().flat_map(|owner| ctx.cluster.pods_of(owner)) {
+    for pod in owners.into_iter().flat_map(|owner| ctx.cluster.pods_of(owner)).filter(|pod| !pod.is_pinned())
+    {
         let Some(node) = pod.node.as_ref().and_then(|name| ctx.cluster.node(name)).filter(is_drained) else {
             continue;
         };
@@ -137,6 +143,12 @@ pub fn refilled(
         }
     }
     refilled
+}
+
+/// Whether an owner has only pods that belong on their nodes, also after a drain.
+fn pins_its_pods(cluster: &Cluster, owner: &str) -> bool {
+    let mut pods = cluster.pods_of(owner).peekable();
+    pods.peek().is_some() && pods.all(|pod| pod.is_pinned())
 }
 
 /// Whether an owner is known to have all its pods on nodes.

@@ -23,7 +23,8 @@ pub fn is_accepted(draft: &PlanDraft<'_>, ctx: &Context<'_>, pod: &Pod) -> bool 
     }
     let Some(state) = pod.node.as_ref().and_then(|node| draft.written.nodes.get(node)) else { return false };
     let second = |time: Option<Timestamp>| time.map(Timestamp::as_second);
-    if state.started_at.is_none() || second(pod.created) < second(state.started_at) {
+    let was_there = state.tolerating.iter().any(|listed| *listed.pod == *pod.uid);
+    if state.started_at.is_none() || second(pod.created) < second(state.started_at) || was_there {
         return false;
     }
     is_pinned || (state.phase == NodePhase::Draining && follows_eviction(ctx, state, pod))
@@ -33,8 +34,7 @@ pub fn is_accepted(draft: &PlanDraft<'_>, ctx: &Context<'_>, pod: &Pod) -> bool 
 fn follows_eviction(ctx: &Context<'_>, state: &NodeState, pod: &Pod) -> bool {
     let Some(owner) = &pod.owner else { return false };
     if pod.tolerates_cordon() {
-        let was_there = state.tolerating.iter().any(|listed| *listed.pod == *pod.uid);
-        return !was_there && ctx.memory.evictions.owner_last_evicted(&owner.uid).is_some();
+        return ctx.memory.evictions.owner_last_evicted(&owner.uid).is_some();
     }
     returns(state, &owner.uid) >= MAX_RETURNS
 }

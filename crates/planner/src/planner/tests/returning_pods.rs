@@ -203,26 +203,60 @@ fn the_pause_after_a_drained_node_lasts_although_it_fails() {
     assert!(!world.cordoned("c"));
 }
 
-/// A budget over such pods has its say in the one eviction.
-#[test]
-fn a_pod_of_a_custom_daemon_set_stays_when_it_has_come_back() {
+/// The pod of a custom DaemonSet on a node.
+fn of_custom_set(name: &str, node: &str, created: Timestamp) -> Pod {
     let set = OwnerRef {
         api_version: "apps.kruise.io/v1alpha1".into(),
         kind: "DaemonSet".into(),
         ..owner("agent")
     };
-    let agent = |name: &str| Pod { owner: Some(Arc::new(set.clone())), ..pod(name, "agent", Some("a")) };
-    let mut world = World::new().node("a").plan("p", &over(&["a"], &json!({})));
-    world.cluster.record_scale(set.uid.clone(), crate::cluster::Scale::NoScale("no scale".into()));
-    world.cluster.apply_pod(agent("agent-0"));
-    world.cluster.apply_budget(pdb("agent", "minAvailable", 0));
-    world.report_budgets();
-    while world.evicted.is_empty() {
-        assert!(world.now < START + SignedDuration::from_secs(10), "{:#?}", world.status("p"));
-        world.wait(1);
-        world.step();
+    Pod { owner: Some(Arc::new(set)), created: Some(created), ..pod(name, "agent", Some(node)) }
+}
+
+/// A budget over such pods has its say in the one eviction. The clock of a command may be behind that of the server.
+#[test]
+fn a_pod_of_a_custom_daemon_set_is_evicted_once_and_stays_when_it_has_come_back() {
+    for (is_command, age) in [(false, 3600), (false, 0), (true, 3600), (true, 0), (true, -5)] {
+        let mut world = World::new().node("a").plan("p", &over(&["a"], &json!({})));
+        world.settings.is_command = is_command;
+        let first = of_custom_set("agent-0", "a", START - SignedDuration::from_secs(age));
+        let set = first.owner.as_ref().unwrap().uid.clone();
+        world.cluster.record_scale(set, crate::cluster::Scale::NoScale("no scale".into()));
+        world.cluster.apply_pod(first);
+        world.cluster.apply_budget(pdb("agent", "minAvailable", 0));
+        world.report_budgets();
+        world.run(None);
+        while world.evicted.is_empty() {
+            assert!(world.now < START + SignedDuration::from_secs(10), "{age} s: {:#?}", world.status("p"));
+            world.wait(1);
+            world.step();
+        }
+        world.cluster.apply_pod(of_custom_set("agent-1", "a", world.now));
+        world.run(None);
+        assert_eq!((world.phase("p"), world.evicted), (PlanPhase::Completed, vec!["agent-0".to_owned()]));
     }
-    world.cluster.apply_pod(Pod { created: Some(world.now), ..agent("agent-1") });
-    world.run(None);
-    assert_eq!((world.phase("p"), world.evicted), (PlanPhase::Completed, vec!["agent-0".to_owned()]));
+}
+
+#[test]
+fn the_pod_of_a_custom_daemon_set_does_not_refill_a_drained_node() {
+    let changes = json!({"afterDrain": {"then": "KeepCordoned"}, "pods": {"rules": [{"action": "Evict"}]}});
+    let mut world = World::new().node("a").node("b").node("c").plan("p", &over(&["a", "b", "c"], &changes));
+    world.settings.listed_done = 0;
+    let pod = of_custom_set("agent-c", "c", START + SignedDuration::from_secs(20));
+    let set = pod.owner.as_ref().unwrap().uid.clone();
+    world.cluster.record_scale(set, crate::cluster::Scale::NoScale("no scale".into()));
+    world.cluster.apply_pod(pod);
+    while !world.cordoned("c") {
+        assert!(world.now < START + SignedDuration::from_secs(20), "{:#?}", world.status("p"));
+        world.step();
+        // Each node ends in another second.
+        world.now += SignedDuration::from_millis(300);
+    }
+    assert!(world.status("p").more_done.has("a"));
+    world.cluster.apply_pod(of_custom_set("agent-a", "a", world.now));
+    for _ in 0..30 {
+        world.wait(1);
+        world.run(None);
+    }
+    assert_eq!((world.phase("p"), world.evicted), (PlanPhase::Completed, vec!["agent-c".to_owned()]));
 }
