@@ -239,6 +239,23 @@ fn karpenter_also_waits_for_a_pod_that_the_server_would_evict() {
     );
 }
 
+/// The server evicts a Pending pod without a look at its budgets.
+#[test]
+fn karpenter_also_waits_for_a_pending_pod_with_two_budgets() {
+    let mut world = pool(&json!({})).service("web", &["a", "b"], Some(("maxUnavailable", 1)));
+    world.run(None);
+    world.cluster.apply_pod(Pod { phase: PodPhase::Pending, ready: false, ..pod("web-0", "web", Some("a")) });
+    let second = Pdb { name: "second".into(), uid: "uid-second".into(), ..pdb("web", "maxUnavailable", 2) };
+    world.cluster.apply_budget(second);
+    world.after(1);
+    let said = world.said_of("a");
+    assert!(
+        said.contains("which pod shop/web-0 prevents: the PDBs shop/second and shop/web all select it")
+            && said.contains("Let only one PDB select the pod"),
+        "{said}"
+    );
+}
+
 #[test]
 fn a_node_that_karpenter_has_taken_by_itself_uses_the_slot() {
     let mut world = pool(&json!({}));
