@@ -47,8 +47,8 @@ pub struct Cli {
 #[derive(Debug, Clone, Args)]
 #[command(next_help_heading = "Global options")]
 pub struct Global {
-    /// Output format.
-    #[arg(short, long, global = true, value_enum, default_value_t = Format::Table)]
+    /// Output format: table, json or yaml, also wide for nodes, explain and drain --dry-run, and html for forecast.
+    #[arg(short, long, global = true, value_enum, default_value_t = Format::Table, hide_possible_values = true)]
     pub output: Format,
     /// Read only this namespace.
     ///
