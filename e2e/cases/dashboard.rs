@@ -94,7 +94,10 @@ impl Dashboard {
 
     /// Returns each series with the values that it has had, one after the other.
     async fn history(&mut self, panel: &str, start: Timestamp) -> Result<Vec<String>> {
-        let range = [format!("start={start}"), format!("end={}", Timestamp::now()), "step=0.5".to_owned()];
+        // The steps count from the start. Only a step after the present is sure to have the latest scrape.
+        let step = Duration::from_millis(500);
+        let end = Timestamp::now().checked_add(step)?;
+        let range = [format!("start={start}"), format!("end={end}"), format!("step={}", step.as_secs_f64())];
         let series = self.ask("query_range", panel, &range).await?;
         Ok(rows(&series, |it| {
             let mut values: Vec<String> =
