@@ -17,13 +17,15 @@ is_ours() {
 } 2>/dev/null
 
 # has_ended DIR PID: whether a process of the cluster has released its ports and
-# files. An ending process loses its command line before that.
+# files. An empty command line does not show that: an ending process loses it
+# earlier, and a starting one has none during each exec.
 has_ended() {
-    local status
+    local status line
     status=$(cat "/proc/$2/status") || return 0
     # The first thread may end before the others, which keep ports and files.
     [[ $status != *$'\nState:\t'[ZX]*$'\nThreads:\t1\n'* ]] || return 0
-    [[ -n $(tr -d '\0' <"/proc/$2/cmdline") ]] && ! is_ours "$1" "$2"
+    line=$(tr -d '\0' <"/proc/$2/cmdline")
+    [[ -n $line && $line != *"$1/"* ]]
 } 2>/dev/null
 
 # component_pid DIR COMPONENT: prints the process ID, or fails if it has ended.
@@ -37,7 +39,12 @@ component_pid() {
 }
 
 component_alive() { component_pid "$1" "$2" >/dev/null; }
-component_gone() { ! component_alive "$1" "$2"; }
+
+component_gone() {
+    local pidfile
+    pidfile=$(component_pidfile "$1" "$2")
+    [[ ! -s $pidfile ]] || has_ended "$1" "$(<"$pidfile")"
+}
 
 # component_port DIR COMPONENT
 component_port() {
