@@ -16,6 +16,7 @@ use tower::{BoxError, ServiceBuilder};
 use super::batched_reads::{BatchedReads, IsIdle};
 use super::credential_errors::Plugin;
 use super::identity::Identity;
+use super::own_task::in_own_task;
 use super::resolver;
 
 /// Timeout of a new connection, TLS handshake included.
@@ -122,6 +123,10 @@ where
         .service(connector);
     let plugin = Plugin::of(config);
     let credentials = config.auth_layer().map_err(|error| plugin.at_start(error))?;
+    // kube keeps the token of an auth-provider behind a lock.
+    let credentials = credentials.map(|layer| {
+        ServiceBuilder::new().map_future(|request| async { in_own_task(request).await? }).layer(layer)
+    });
     let service = ServiceBuilder::new()
         .map_err(move |error| plugin.in_request(error))
         .layer(config.base_uri_layer())

@@ -13,6 +13,7 @@ use tokio::task::spawn_blocking;
 use super::exec_plugin;
 use super::identity::{self, Identity};
 use super::oidc::{self, Stored};
+use super::own_task::in_own_task;
 
 /// How often a token file is read. The kubelet replaces the token of a service account long before it expires.
 const FILE_INTERVAL: SignedDuration = SignedDuration::from_mins(1);
@@ -37,6 +38,12 @@ struct Issued {
     until: Option<Timestamp>,
 }
 
+impl Issued {
+    fn is_valid(&self) -> bool {
+        self.until.is_none_or(|until| Timestamp::now() < until)
+    }
+}
+
 /// Returns what kube's own layers send for a user: impersonation, a password, and the token of another auth-provider than oidc.
 pub fn left_to_kube(user: &AuthInfo) -> AuthInfo {
     let has_token = user.token.is_some() || user.token_file.is_some();
@@ -58,17 +65,28 @@ impl Credentials {
     }
 
     /// Forgets the present credentials. The next request gets them from this user.
-    pub async fn replace(&self, user: AuthInfo) {
-        *self.state.lock().await = State { user, issued: None };
+    pub async fn replace(self: &Arc<Self>, user: AuthInfo) -> anyhow::Result<()> {
+        let this = Arc::clone(self);
+        Ok(in_own_task(async move { *this.state.lock().await = State { user, issued: None } }).await?)
     }
 
     /// Returns the header `Authorization`, and renews the credentials first if they have expired.
-    pub async fn authorization(&self) -> anyhow::Result<Option<HeaderValue>> {
-        let State { user, issued } = &mut *self.state.lock().await;
-        if issued.as_ref().is_none_or(|issued| issued.until.is_some_and(|until| until <= Timestamp::now())) {
-            *issued = Some(self.issue(user).await?);
+    pub async fn authorization(self: &Arc<Self>) -> anyhow::Result<Option<HeaderValue>> {
+        // Most requests need not wait.
+        if let Ok(state) = self.state.try_lock()
+            && let Some(issued) = state.issued.as_ref().filter(|issued| issued.is_valid())
+        {
+            return Ok(issued.authorization.clone());
         }
-        Ok(issued.as_ref().and_then(|issued| issued.authorization.clone()))
+        let this = Arc::clone(self);
+        in_own_task(async move {
+            let State { user, issued } = &mut *this.state.lock().await;
+            if !issued.as_ref().is_some_and(Issued::is_valid) {
+                *issued = Some(this.issue(user).await?);
+            }
+            Ok(issued.as_ref().and_then(|issued| issued.authorization.clone()))
+        })
+        .await?
     }
 
     /// Reads the credentials. As in client-go, a token file comes first, and a plugin runs only for a user without any others.
@@ -114,4 +132,26 @@ fn bearer(token: &str) -> anyhow::Result<HeaderValue> {
     let mut header = header.context("the token has a line break or another control character")?;
     header.set_sensitive(true);
     Ok(header)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::pin::pin;
+    use std::time::Duration;
+
+    use super::*;
+
+    /// A loop over several watches does not poll them while it waits for a request of its own.
+    #[tokio::test(start_paused = true)]
+    async fn a_caller_that_is_not_polled_holds_up_no_other() {
+        let user = |token: &str| AuthInfo { token: Some(token.into()), ..AuthInfo::default() };
+        let credentials = Arc::new(Credentials::of(user("old"), None));
+        let in_use = credentials.state.lock().await;
+        let mut reader = pin!(credentials.authorization());
+        let mut writer = pin!(credentials.replace(user("new")));
+        assert!(futures::poll!(&mut reader).is_pending() && futures::poll!(&mut writer).is_pending());
+        drop(in_use);
+        let next = tokio::time::timeout(Duration::from_mins(1), credentials.authorization()).await;
+        assert_eq!(next.unwrap().unwrap().unwrap(), "Bearer new");
+    }
 }

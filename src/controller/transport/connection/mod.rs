@@ -14,6 +14,7 @@ mod kubeconfig;
 mod kuberc;
 mod oidc;
 mod overrides;
+mod own_task;
 mod proxy;
 mod resolver;
 mod session;

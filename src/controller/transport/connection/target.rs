@@ -90,7 +90,7 @@ impl Target {
             let at_start = self.config.clone();
             self.config.auth_info = spawn_blocking(move || selection.credentials(&at_start)).await??;
         }
-        self.credentials.replace(self.config.auth_info.clone()).await;
+        self.credentials.replace(self.config.auth_info.clone()).await?;
         Ok(self)
     }
 }
