@@ -568,11 +568,20 @@ impl Cluster {
     pub fn job(&self, uid: &str) -> Option<&Job> {
         self.jobs.get(uid)
     }
-    /// Returns the Job of a pod, if the eviction of the pod makes it fail.
+    /// Returns the Job of a pod, if the drain of the pod's node makes it fail. Each pod of the Job on that node takes one retry.
     #[must_use]
     pub fn job_that_fails_with(&self, pod: &Pod) -> Option<&Job> {
-        let job = self.job(&pod.owner.as_ref()?.uid)?;
-        (job.fails_by_eviction && !job.finished && !pod.finished() && !pod.terminating()).then_some(job)
+        let job = self.job(&pod.owner.as_ref()?.uid).filter(|job| !job.finished)?;
+        if pod.finished() || pod.terminating() {
+            return None;
+        }
+        // The Job may not have counted a terminating pod yet.
+        let mut leaving = self
+            .pods_of(&job.uid)
+            .filter(|other| !other.finished_by_itself() && (other.node == pod.node || other.terminating()));
+        let fails = job.retries_left.is_some_and(|left| leaving.nth(left as usize).is_some())
+            || job.retries_per_index.is_some_and(|limit| u32::from(pod.index_failures) >= limit);
+        fails.then_some(job)
     }
     /// Returns the webhooks and the autoscalers.
     #[must_use]

@@ -1,10 +1,10 @@
-//! Shares equal strings, labels, owner references and placements between objects.
+//! Shares equal strings, labels, owner references, placements and lists of volumes between objects.
 
 use std::sync::Arc;
 
 use foldhash::HashSet;
 
-use super::{Labels, OwnerRef, Placement, Text};
+use super::{Labels, LocalVolume, OwnerRef, Placement, Text};
 
 /// Pools of shared values. A pool that has grown drops the values that nothing else uses.
 #[derive(Debug, Clone, Default)]
@@ -13,6 +13,7 @@ pub(crate) struct Interner {
     labels: Pool<Labels>,
     owners: Pool<Arc<OwnerRef>>,
     placements: Pool<Arc<Placement>>,
+    volumes: Pool<Arc<[LocalVolume]>>,
 }
 
 #[derive(Debug, Clone)]
@@ -58,6 +59,13 @@ impl Interner {
     /// Returns the shared copy of a placement.
     pub(super) fn placement(&mut self, placement: Placement) -> Arc<Placement> {
         self.placements.share(Arc::new(placement), |placement| Arc::strong_count(placement) > 1)
+    }
+    /// Returns the shared copy of a pod's local volumes.
+    pub(super) fn volumes(&mut self, volumes: Vec<LocalVolume>) -> Arc<[LocalVolume]> {
+        if volumes.is_empty() {
+            return Arc::default();
+        }
+        self.volumes.share(volumes.into(), |volumes| Arc::strong_count(volumes) > 1)
     }
     /// Returns the shared copy of an owner reference.
     pub(super) fn owner(&mut self, owner: OwnerRef) -> Arc<OwnerRef> {

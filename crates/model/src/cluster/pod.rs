@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{Labels, NodeTerm, Placement, Text};
+use super::{Labels, LocalVolume, NodeTerm, Placement, Text};
 use crate::api::{after, names};
 
 /// The finalizer with which the Job controller keeps a pod until it has counted it. Without it the count would be wrong.
@@ -60,12 +60,10 @@ pub struct Pod {
     pub deletion_cost: i32,
     /// Set when an annotation asks tools not to move the pod.
     pub protection: Option<Box<Protection>>,
-    /// Names of the emptyDir volumes.
-    pub empty_dirs: Box<[Text]>,
-    /// How many of them an annotation marks as safe to lose. These come first.
-    pub safe_empty_dirs: u8,
-    /// A container can write to a `hostPath` volume that may hold data. A replacement on another node does not get them.
-    pub has_host_data: bool,
+    /// The volumes with data on the node. Replicas share the list.
+    pub local_volumes: Arc<[LocalVolume]>,
+    /// How many earlier pods of its index have failed, in a Job with `backoffLimitPerIndex`.
+    pub index_failures: u16,
     /// Names of the PersistentVolumeClaims.
     pub claims: Box<[Text]>,
     pub restart_policy: RestartPolicy,
@@ -307,11 +305,6 @@ impl Pod {
         let names_one = |term: &NodeTerm| term.names.as_ref().is_some_and(|names| names.len() == 1);
         &*owner.kind == "DaemonSet"
             || (self.tolerates_cordon() && !terms.is_empty() && terms.iter().all(names_one))
-    }
-    /// Returns the emptyDir volumes that no annotation marks as safe to lose.
-    #[must_use]
-    pub fn unmarked_empty_dirs(&self) -> &[Text] {
-        self.empty_dirs.get(usize::from(self.safe_empty_dirs)..).unwrap_or_default()
     }
     /// Whether its requests include the devices of its resource claims.
     #[must_use]

@@ -153,6 +153,8 @@ pub struct Job {
     pub ttl_seconds: Option<i32>,
     /// How many pods it runs at once: it replaces those that fail or are evicted.
     pub parallelism: i32,
-    /// It has no retry left, and counts an evicted pod as failed.
-    pub fails_by_eviction: bool,
+    /// How many more of its pods can be evicted without making it fail; `None` if evictions do not count.
+    pub retries_left: Option<u32>,
+    /// `spec.backoffLimitPerIndex`, if evictions count.
+    pub retries_per_index: Option<u32>,
 }

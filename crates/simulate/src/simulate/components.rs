@@ -29,6 +29,8 @@ pub struct Owner {
     pub(super) first_ordinal: i32,
     /// The uids of the pods of a Job that have succeeded. They still count after their deletion.
     pub(super) succeeded: BTreeSet<Text>,
+    /// The uids of those that were deleted before their end. Each has taken one retry.
+    pub(super) failed: BTreeSet<Text>,
 }
 
 /// What an operator remembers.

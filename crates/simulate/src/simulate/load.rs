@@ -213,6 +213,7 @@ fn add_owner(
         model: Some(Arc::clone(pod)),
         instances,
         first_ordinal,
+        failed: BTreeSet::new(),
         succeeded: BTreeSet::new(),
     };
     world.owners.insert(key, owner);

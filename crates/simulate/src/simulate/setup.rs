@@ -63,6 +63,10 @@ pub struct Template {
     /// The pod has a finalizer, which is removed this long after its end.
     pub finalizer: Option<Delay>,
     pub empty_dir: bool,
+    /// The pod has data in a `hostPath` volume.
+    pub host_data: bool,
+    /// The `backoffLimit` of a Job. With `None`, evictions do not count.
+    pub retries: Option<u32>,
     /// The number of PersistentVolumeClaims.
     pub claims: u32,
     /// The pod tolerates cordoned nodes.
@@ -89,6 +93,8 @@ impl Template {
             grace_seconds: 30,
             finalizer: None,
             empty_dir: false,
+            host_data: false,
+            retries: None,
             claims: 0,
             tolerates_cordon: false,
             node_selector: None,

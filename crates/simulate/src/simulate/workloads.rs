@@ -12,8 +12,9 @@ use super::state::WorldState;
 use super::store::whole_second;
 use crate::api::names;
 use crate::cluster::{
-    DaemonSet, Job, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase, PodTerm, Protection,
-    Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration, Workload, WorkloadKind,
+    DaemonSet, Job, LocalKind, LocalVolume, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase,
+    PodTerm, Protection, Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration,
+    Workload, WorkloadKind,
 };
 use crate::planner::SurgeChange;
 use jiff::Timestamp;
@@ -38,6 +39,7 @@ pub(super) fn add_workload(world: &mut WorldState, setup: WorkloadSetup) {
         instances: Vec::new(),
         first_ordinal: 0,
         succeeded: BTreeSet::new(),
+        failed: BTreeSet::new(),
     };
     world.owners.insert(key.clone(), owner);
     if has_no_controller {
@@ -98,7 +100,8 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
         }
         OwnerKind::Job => {
             let job = Job {
-                fails_by_eviction: false,
+                retries_left: setup.template.retries,
+                retries_per_index: None,
                 namespace,
                 name: name.clone(),
                 uid: uid.clone(),
@@ -237,27 +240,31 @@ fn keep_ordinals(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas:
     }
 }
 
-/// Creates pods until enough have succeeded.
+/// Creates pods until enough have succeeded, or until too many were deleted before their end.
 fn keep_job(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i32) {
     let Some(owner) = world.owners.get_mut(key) else { return };
-    for pod in pods.iter().filter(|pod| pod.phase == PodPhase::Succeeded && !pod.terminating()) {
-        owner.succeeded.insert(pod.uid.clone());
+    let known = owner.reference.as_ref().and_then(|own| world.store.cluster().job(&own.uid)).cloned();
+    let mut retries_left = known.as_ref().and_then(|job| job.retries_left);
+    let mut has_failed = false;
+    for pod in pods {
+        if pod.phase == PodPhase::Succeeded && !pod.terminating() {
+            owner.succeeded.insert(pod.uid.clone());
+        } else if pod.terminating() && !pod.finished_by_itself() && owner.failed.insert(pod.uid.clone()) {
+            has_failed |= retries_left == Some(0);
+            retries_left = retries_left.map(|left| left.saturating_sub(1));
+        }
     }
     let succeeded = owner.succeeded.len();
-    let active = pods.iter().filter(|pod| !pod.terminating() && !pod.finished()).count();
     let wanted = usize::try_from(replicas).unwrap_or(0);
-    for _ in succeeded + active..wanted {
-        create_pod(world, key, None, None);
+    let finished = has_failed || succeeded >= wanted || known.as_ref().is_some_and(|job| job.finished);
+    let active = pods.iter().filter(|pod| !pod.terminating() && !pod.finished()).count();
+    if !finished {
+        for _ in succeeded + active..wanted {
+            create_pod(world, key, None, None);
+        }
     }
-    let Some(uid) =
-        world.owners.get(key).and_then(|owner| owner.reference.as_ref()).map(|own| own.uid.clone())
-    else {
-        return;
-    };
-    if succeeded >= wanted
-        && let Some(job) = world.store.cluster().job(&uid).filter(|job| !job.finished)
-    {
-        world.store.put_job(Job { finished: true, ..job.clone() });
+    if let Some(job) = known.filter(|job| (job.finished, job.retries_left) != (finished, retries_left)) {
+        world.store.put_job(Job { finished, retries_left, ..job });
     }
 }
 
@@ -323,7 +330,7 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         start: None,
         running: Running::default(),
         pre_stop: crate::cluster::PreStop::None,
-        has_host_data: false,
+        index_failures: 0,
         grace_seconds: u32::try_from(template.grace_seconds).unwrap_or(0),
         owner: owner.reference.clone(),
         deletion: None,
@@ -333,13 +340,18 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         mirror: owner.setup.kind == OwnerKind::Kubelet,
         deletion_cost: 0,
         claims: (0..template.claims).map(|number| format!("data-{number}-{name}").into()).collect(),
-        safe_empty_dirs: 0,
-        empty_dirs: if template.empty_dir { Box::new(["scratch".into()]) } else { Box::default() },
+        local_volumes: local_volumes(&template),
         restart_policy: if is_job { RestartPolicy::Never } else { RestartPolicy::Always },
         trouble: None,
         unschedulable: None,
     };
     add_pod(world, key, pod, template);
+}
+
+fn local_volumes(template: &Template) -> Arc<[LocalVolume]> {
+    let scratch = template.empty_dir.then(|| LocalVolume::named("scratch", LocalKind::EmptyDir));
+    let data = template.host_data.then(|| LocalVolume::named("data", LocalKind::HostPath));
+    scratch.into_iter().chain(data).collect()
 }
 
 /// Returns the template for a pod of a StatefulSet that is tied to its node.

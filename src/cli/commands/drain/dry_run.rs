@@ -93,7 +93,7 @@ fn would_be_evicted(cluster: &Cluster, pod: &Pod, waits_for: Option<&str>, polic
     let lost = [
         (pod.owner.is_none() && !pod.finished()).then(|| "nothing creates it again".to_owned()),
         cluster.job_that_fails_with(pod).map(|job| format!("Job {} fails and is not tried again", job.name)),
-        (!pod.empty_dirs.is_empty()).then(|| "the data in its emptyDir volumes is deleted".to_owned()),
+        pod.has_empty_dir().then(|| "the data in its emptyDir volumes is deleted".to_owned()),
     ];
     let lost: Vec<String> = lost.into_iter().flatten().collect();
     let lost = if lost.is_empty() { String::new() } else { format!(": {}", lost.join(", ")) };

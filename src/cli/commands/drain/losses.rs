@@ -34,8 +34,7 @@ pub fn sentences(cluster: &Cluster, nodes: &[String], policy: &PodPolicy) -> Vec
         (!lost.is_empty()).then(|| format!("{loss}: {}", names(&lost)))
     };
     let unmanaged = sentence("no controller creates these pods again", |pod| pod.owner.is_none());
-    let with_data =
-        sentence("these pods lose the data in their emptyDir volumes", |pod| !pod.empty_dirs.is_empty());
+    let with_data = sentence("these pods lose the data in their emptyDir volumes", Pod::has_empty_dir);
     unmanaged.into_iter().chain(with_data).collect()
 }
 

@@ -42,7 +42,7 @@ pub fn find(
                     if reason == Some(Reason::Unmanaged) {
                         unmanaged.push(name(pod));
                     }
-                    if !pod.empty_dirs.is_empty() && !arguments.delete_emptydir_data {
+                    if pod.has_empty_dir() && !arguments.delete_emptydir_data {
                         with_data.push(name(pod));
                     }
                 }

@@ -167,8 +167,13 @@ const CONTAINER: &[Field] = &[
     field(26, "hostCgroupNamespace", One(Bool)),
 ];
 
-const MOUNT: &[Field] =
-    &[field(1, "name", One(Text)), field(2, "readOnly", One(Bool)), field(8, "bindMountOptions", List(Text))];
+const MOUNT: &[Field] = &[
+    field(1, "name", One(Text)),
+    field(2, "readOnly", One(Bool)),
+    field(3, "mountPath", One(Text)),
+    field(4, "subPath", One(Text)),
+    field(8, "bindMountOptions", List(Text)),
+];
 
 const SECCOMP: &[Field] = &[field(1, "type", One(Text))];
 

@@ -9,7 +9,9 @@ use crate::api::{
     Eviction, Message, Outlook, PlanDuration, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector,
     Remedy, RemedyKind, after, compose, names,
 };
-use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, Protection, RestartPolicy, System, Text};
+use crate::cluster::{
+    Cluster, Labels, LocalKind, LocalVolume, Operator, OwnerRef, Pod, Protection, RestartPolicy, System, Text,
+};
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
@@ -133,12 +135,13 @@ pub fn treatment(
 }
 
 /// Returns the emptyDir volumes whose data the plan does not delete.
-fn kept_empty_dirs<'p>(pod: &'p Pod, policy: &PodPolicy) -> &'p [Text] {
-    match policy.empty_dir() {
-        Eviction::Refuse => &pod.empty_dirs,
-        Eviction::IfMarkedSafe => pod.unmarked_empty_dirs(),
-        Eviction::Evict => &[],
-    }
+fn kept_empty_dirs<'p>(pod: &'p Pod, policy: &PodPolicy) -> Vec<&'p Text> {
+    let is_kept = |volume: &&LocalVolume| match policy.empty_dir() {
+        Eviction::Refuse => true,
+        Eviction::IfMarkedSafe => volume.kind != LocalKind::SafeEmptyDir,
+        Eviction::Evict => false,
+    };
+    pod.empty_dirs().filter(is_kept).map(|volume| &volume.name).collect()
 }
 
 /// Whether a terminating pod is no longer awaited. kubectl counts whole seconds.
@@ -283,7 +286,7 @@ pub fn local_data(case: &Case<'_, '_>) -> Option<Explanation> {
         message: compose!(
             "An eviction deletes the data in this pod's emptyDir {} {}, and {refused}.",
             if kept.len() == 1 { "volume" } else { "volumes" },
-            messages::list(kept, ToString::to_string),
+            messages::list(&kept, ToString::to_string),
         ),
         remedy: allow,
     })

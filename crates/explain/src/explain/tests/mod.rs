@@ -24,9 +24,9 @@ use super::{Clock, Explainer, Judgement, Thresholds, Treatment};
 use crate::api::{Eviction, Outlook, PodPolicy, Reason};
 use crate::budget;
 use crate::cluster::{
-    Amount, Autoscaler, BudgetKey, Cluster, ContainerTrouble, DaemonSet, Deletion, Job, Labels, Namespace,
-    Node, Operator, Ordinals, OwnerRef, Pdb, PdbStatus, Pod, PodKey, PodPhase, Requirement, Scale, Selector,
-    Text, UnhealthyPolicy, Workload, WorkloadKind,
+    Amount, Autoscaler, BudgetKey, Cluster, ContainerTrouble, DaemonSet, Deletion, Job, Labels, LocalKind,
+    LocalVolume, Namespace, Node, Operator, Ordinals, OwnerRef, Pdb, PdbStatus, Pod, PodKey, PodPhase,
+    Requirement, Scale, Selector, Text, UnhealthyPolicy, Workload, WorkloadKind,
 };
 use crate::memory::Memory;
 
@@ -259,4 +259,9 @@ fn workload(kind: WorkloadKind, name: &str, replicas: i32, of: Option<OwnerRef>)
 fn rules_have_the_order_of_the_reasons() {
     let ruled: Vec<Reason> = RULES.iter().map(|(reason, _)| *reason).collect();
     assert_eq!(ruled, Reason::ALL);
+}
+
+/// Returns emptyDir volumes with these names.
+fn empty_dirs(names: &[&str]) -> Arc<[LocalVolume]> {
+    names.iter().map(|name| LocalVolume::named(name, LocalKind::EmptyDir)).collect()
 }

@@ -61,7 +61,8 @@ fn a_finished_job_makes_a_budget_uncomputable_until_deleted() {
     let outlook = |finished, ttl_seconds| {
         let mut world = world();
         world.cluster.apply_job(Job {
-            fails_by_eviction: false,
+            retries_left: None,
+            retries_per_index: None,
             namespace: "shop".into(),
             name: "archive".into(),
             uid: "Job-archive".into(),
@@ -84,7 +85,8 @@ fn a_running_job_replaces_its_pods() {
         let importer = || Some(owner("batch/v1", "Job", "import"));
         let mut world = World::new().pod("import-a", importer()).pod("import-b", importer());
         world.cluster.apply_job(Job {
-            fails_by_eviction: false,
+            retries_left: None,
+            retries_per_index: None,
             namespace: "shop".into(),
             name: "import".into(),
             uid: "Job-import".into(),

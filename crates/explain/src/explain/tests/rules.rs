@@ -194,7 +194,7 @@ fn a_temporary_protection_does_not_hide_a_lasting_refusal() {
     let hour = protected("1h", Some(SignedDuration::from_hours(1)));
     let world = World::new().pod("lone", None).change("lone", |pod| {
         (pod.created, pod.protection) = (Some(ago(60)), Some(Box::new(hour)));
-        pod.empty_dirs = ["cache"].map(Text::from).into();
+        pod.local_volumes = empty_dirs(&["cache"]);
     });
     let wait = world.judge("lone").wait.expect("it waits");
     assert_eq!((wait.reason, wait.outlook), (Reason::Protected, Outlook::NeverClears));

@@ -125,7 +125,7 @@ fn a_terminating_namespace_comes_before_other_reasons() {
     assert_eq!(world.judge("web-0").wait.map(|wait| wait.reason), Some(Reason::NamespaceTerminating));
     // Nor does the plan.
     let world =
-        with(None).change("web-0", |pod| (pod.owner, pod.empty_dirs) = (None, Box::new(["tmp".into()])));
+        with(None).change("web-0", |pod| (pod.owner, pod.local_volumes) = (None, empty_dirs(&["tmp"])));
     assert_eq!(world.judge("web-0").wait.map(|wait| wait.reason), Some(Reason::NamespaceTerminating));
     // Once the pod itself is deleted, its reason is Terminating.
     let world = with(None).change("web-0", |pod| {

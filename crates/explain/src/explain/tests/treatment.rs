@@ -89,7 +89,7 @@ fn a_pod_of_a_custom_daemon_set_stays_unless_a_rule_evicts_it() {
 fn pods_with_empty_dir_data_are_refused() {
     let mut world = World::new()
         .stateful_set("web", 1)
-        .change("web-0", |pod| pod.empty_dirs = ["cache", "tmp"].map(Text::from).into());
+        .change("web-0", |pod| pod.local_volumes = empty_dirs(&["cache", "tmp"]));
     world.waits(
         "web-0",
         Reason::LocalData,
@@ -104,9 +104,8 @@ fn pods_with_empty_dir_data_are_refused() {
 
 #[test]
 fn unmanaged_and_empty_dir_are_allowed_separately() {
-    let mut world = World::new()
-        .pod("lone", None)
-        .change("lone", |pod| pod.empty_dirs = ["cache"].map(Text::from).into());
+    let mut world =
+        World::new().pod("lone", None).change("lone", |pod| pod.local_volumes = empty_dirs(&["cache"]));
     assert_eq!(world.judge("lone").wait.map(|wait| wait.reason), Some(Reason::Unmanaged));
     world.policy.unmanaged = Some(Eviction::Evict);
     world.waits(
@@ -126,7 +125,7 @@ fn a_refused_pod_names_the_next_blocker_too() {
     let in_plan =
         "if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan";
     let remedy = |world: World| {
-        let world = world.change("web-0", |pod| pod.empty_dirs = ["cache"].map(Text::from).into());
+        let world = world.change("web-0", |pod| pod.local_volumes = empty_dirs(&["cache"]));
         let wait = world.judge("web-0").wait.expect("it waits");
         assert_eq!(wait.reason, Reason::LocalData);
         wait.remedy.strip_prefix(in_plan).expect("the plan comes first").to_owned()

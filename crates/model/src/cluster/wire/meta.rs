@@ -21,6 +21,8 @@ pub(super) const MIRROR: &str = "kubernetes.io/config.mirror";
 pub(super) const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 /// Read by the cluster autoscaler: names of volumes, with commas.
 pub(super) const SAFE_VOLUMES: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+/// How many earlier pods of the same index of a Job have failed.
+pub(super) const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 /// The labels and annotations that put a pod into a gang of Volcano, KAI, YuniKorn, Koordinator, Kueue or the coscheduling plugin.
 pub(super) const GANGS: [&str; 7] = [
     "scheduling.k8s.io/group-name",
@@ -149,6 +151,7 @@ impl<'de> Deserialize<'de> for Annotations {
                         MIRROR,
                         SAFE_TO_EVICT,
                         SAFE_VOLUMES,
+                        INDEX_FAILURES,
                         names::DO_NOT_DISRUPT,
                         names::SCALE_DOWN_DISABLED,
                         names::DELETION_COST,

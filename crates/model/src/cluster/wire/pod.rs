@@ -1,6 +1,6 @@
 //! Pods as the API server sends them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
@@ -10,13 +10,16 @@ use smol_str::{SmolStr, format_smolstr};
 use crate::api::names;
 use crate::cluster::interner::Interner;
 use crate::cluster::{
-    ContainerTrouble, Deletion, Pod, PodPhase, Protection, RestartPolicy, Running, Start, Text, Unmodelled,
+    ContainerTrouble, Deletion, LocalKind, LocalVolume, Pod, PodPhase, Protection, RestartPolicy, Running,
+    Start, Text, Unmodelled,
 };
 
 use super::go_duration;
 use super::host_paths::HostPath;
 use super::lifecycle::{Probe, short_seconds};
-use super::meta::{Condition, GANGS, MIRROR, Meta, SAFE_TO_EVICT, SAFE_VOLUMES, condition, or_default, time};
+use super::meta::{
+    Condition, GANGS, INDEX_FAILURES, MIRROR, Meta, SAFE_TO_EVICT, SAFE_VOLUMES, condition, or_default, time,
+};
 use super::node_features::{Projected, SecurityContext};
 use super::placement::{Affinity, Wanted, WireSpread, WireToleration};
 use super::resources::{Amounts, ContainerSpec, Required, host_ports, requests};
@@ -129,10 +132,24 @@ impl Spec {
         self.init_containers.iter().chain(&self.containers)
     }
 
-    fn has_host_data(&self) -> bool {
-        let mut with_data =
-            self.volumes.iter().filter(|it| it.host_path.as_ref().is_some_and(HostPath::may_hold_data));
-        with_data.any(|volume| self.all_containers().any(|container| container.may_write_to(&volume.name)))
+    /// Returns the emptyDir volumes, and the `hostPath` volumes with data.
+    fn local_volumes(&self, metadata: &Meta, interner: &mut Interner) -> Vec<LocalVolume> {
+        let annotation = |key: &str| metadata.annotations.kept.get(key).map_or("", SmolStr::as_str);
+        let local = |volume: &Volume| {
+            let mut mounts = self.all_containers().flat_map(|container| container.mounts_of(&volume.name));
+            let (kind, path) = if let Some(host_path) = &volume.host_path {
+                (LocalKind::HostPath, mounts.find_map(|mount| host_path.with_data(mount))?)
+            } else {
+                volume.empty_dir?;
+                let is_safe = annotation(SAFE_TO_EVICT) == "true"
+                    || annotation(SAFE_VOLUMES).split(',').any(|safe| safe.trim() == volume.name);
+                let paths: BTreeSet<&str> = mounts.map(|mount| mount.path.as_str()).collect();
+                let kind = if is_safe { LocalKind::SafeEmptyDir } else { LocalKind::EmptyDir };
+                (kind, Vec::from_iter(paths).join(", "))
+            };
+            Some(LocalVolume { name: interner.text(&volume.name), path: interner.text(&path), kind })
+        };
+        self.volumes.iter().filter_map(local).collect()
     }
 
     /// The two features that a plan can predict come last, so that they hide no other.
@@ -294,7 +311,7 @@ impl WirePod {
         // After a change of the spec, the status says how far a resize has come.
         let is_unchanged =
             |known: &&Pod| known.node.is_some() && known.generation == generation && generation <= 1;
-        let has_host_data = spec.has_host_data();
+        let local_volumes = spec.local_volumes(&metadata, interner);
         let placement = if let Some(known) = known.filter(|_| uid.is_some()).filter(is_unchanged) {
             known.placement.clone()
         } else {
@@ -321,7 +338,7 @@ impl WirePod {
             let was_running = |container: &Container| !container.had_ended(deletion.requested_at());
             Deletion { cut_short: status.container_statuses.iter().any(was_running), ..deletion }
         });
-        let (empty_dirs, safe_empty_dirs) = empty_dirs(&metadata, &spec.volumes, interner);
+        let failures = metadata.annotations.kept.get(INDEX_FAILURES);
         let cost = metadata.annotations.kept.get(names::DELETION_COST);
         Pod {
             namespace: known
@@ -350,9 +367,8 @@ impl WirePod {
             finalizers: texts(metadata.finalizers.iter(), interner),
             mirror: metadata.annotations.kept.contains_key(MIRROR),
             deletion_cost: cost.and_then(|cost| cost.parse().ok()).unwrap_or(0),
-            empty_dirs,
-            safe_empty_dirs,
-            has_host_data,
+            local_volumes: interner.volumes(local_volumes),
+            index_failures: failures.and_then(|count| count.parse().ok()).unwrap_or(0),
             claims: claims(&metadata.name, &spec.volumes, known),
             restart_policy: restart_policy(&spec.restart_policy),
             trouble: trouble(&status, interner),
@@ -401,19 +417,6 @@ fn protection(
     let annotation = interner.text(annotation);
     let value = interner.text(value);
     Some(Box::new(Protection { annotation, value, lasts, since }))
-}
-
-/// Returns the names of the emptyDir volumes, and how many of the first ones are marked as safe to lose.
-fn empty_dirs(metadata: &Meta, volumes: &[Volume], interner: &mut Interner) -> (Box<[Text]>, u8) {
-    let annotation = |key: &str| metadata.annotations.kept.get(key).map_or("", SmolStr::as_str);
-    let is_safe = |name: &&SmolStr| {
-        annotation(SAFE_TO_EVICT) == "true"
-            || annotation(SAFE_VOLUMES).split(',').any(|safe| safe.trim() == *name)
-    };
-    let names = volumes.iter().filter(|volume| volume.empty_dir.is_some()).map(|volume| &volume.name);
-    let (safe, others): (Vec<_>, Vec<_>) = names.partition(is_safe);
-    let count = u8::try_from(safe.len()).unwrap_or(u8::MAX);
-    (texts(safe.into_iter().chain(others), interner), count)
 }
 
 fn texts<'a>(texts: impl Iterator<Item = &'a SmolStr>, interner: &mut Interner) -> Box<[Text]> {

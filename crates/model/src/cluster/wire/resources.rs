@@ -92,18 +92,22 @@ struct RestartRule {
 
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
-struct Mount {
+pub(super) struct Mount {
     #[serde(deserialize_with = "or_default")]
     name: SmolStr,
+    #[serde(rename = "mountPath", deserialize_with = "or_default")]
+    pub(super) path: SmolStr,
     #[serde(deserialize_with = "or_default")]
-    read_only: bool,
+    pub(super) sub_path: SmolStr,
+    #[serde(deserialize_with = "or_default")]
+    pub(super) read_only: bool,
     #[serde(deserialize_with = "or_default")]
     bind_mount_options: Vec<SmolStr>,
 }
 
 impl ContainerSpec {
-    pub(super) fn may_write_to(&self, volume: &str) -> bool {
-        self.volume_mounts.iter().any(|mount| mount.name == volume && !mount.read_only)
+    pub(super) fn mounts_of(&self, volume: &str) -> impl Iterator<Item = &Mount> {
+        self.volume_mounts.iter().filter(move |mount| mount.name == volume)
     }
 
     /// Whether it runs only on nodes that declare a feature (`component-helpers/nodedeclaredfeatures`).

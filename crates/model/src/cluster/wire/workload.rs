@@ -93,7 +93,17 @@ struct Status {
     conditions: Vec<Condition>,
     /// Only for a Job: how many of its pods have failed.
     #[serde(deserialize_with = "or_default")]
-    failed: i32,
+    failed: u32,
+    /// The failed pods that the Job controller is about to add to that number.
+    #[serde(rename = "uncountedTerminatedPods", deserialize_with = "or_default")]
+    uncounted: Uncounted,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct Uncounted {
+    #[serde(deserialize_with = "or_default")]
+    failed: Vec<SmolStr>,
 }
 
 impl WireWorkload {
@@ -206,8 +216,8 @@ struct JobSpec {
     parallelism: Option<i32>,
     completions: Option<i32>,
     suspend: Option<bool>,
-    backoff_limit: Option<i32>,
-    backoff_limit_per_index: Option<i32>,
+    backoff_limit: Option<u32>,
+    backoff_limit_per_index: Option<u32>,
     #[serde(deserialize_with = "or_default")]
     pod_failure_policy: FailurePolicy,
 }
@@ -225,24 +235,52 @@ struct FailureRule {
     action: SmolStr,
     #[serde(deserialize_with = "or_default")]
     on_pod_conditions: Vec<Condition>,
+    on_exit_codes: Option<ExitCodes>,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct ExitCodes {
+    #[serde(deserialize_with = "or_default")]
+    operator: SmolStr,
+    #[serde(deserialize_with = "or_default")]
+    values: Vec<i32>,
+}
+
+/// The `backoffLimit` of a Job that has neither of the two limits.
+const DEFAULT_RETRIES: u32 = 6;
+/// The exit codes of a container that SIGKILL or SIGTERM has ended.
+const KILLED: [i32; 2] = [137, 143];
+
+impl FailureRule {
+    /// Whether the rule matches each evicted pod. An eviction sets the condition DisruptionTarget.
+    fn matches_eviction(&self) -> bool {
+        let mut wanted = self.on_pod_conditions.iter();
+        wanted.any(|it| it.kind == "DisruptionTarget" && matches!(&*it.status, "" | "True"))
+    }
+
+    /// Whether the rule can make the Job fail by the exit code of an evicted pod.
+    fn may_fail_by_exit_code(&self) -> bool {
+        let matches = |codes: &ExitCodes| {
+            KILLED.iter().any(|code| codes.values.contains(code) == (codes.operator == "In"))
+        };
+        self.action.starts_with("Fail") && self.on_exit_codes.as_ref().is_some_and(matches)
+    }
 }
 
 impl JobSpec {
-    /// Whether one more evicted pod makes the Job fail (`job_controller.go: syncJob`). An eviction sets the condition DisruptionTarget.
-    fn fails_by_eviction(&self, failed: i32) -> bool {
-        let is_disruption =
-            |wanted: &Condition| wanted.kind == "DisruptionTarget" && matches!(&*wanted.status, "" | "True");
-        let rule = self
-            .pod_failure_policy
-            .rules
-            .iter()
-            .find(|rule| rule.on_pod_conditions.iter().any(is_disruption));
+    /// Returns how many more evictions the Job survives, and how many each index survives in all (`job_controller.go: syncJob`).
+    fn retries(&self, status: &Status) -> (Option<u32>, Option<u32>) {
+        let mut rules = self.pod_failure_policy.rules.iter();
+        let rule = rules.find(|rule| rule.matches_eviction() || rule.may_fail_by_exit_code());
         match rule.map(|rule| rule.action.as_str()) {
-            Some("Ignore") => false,
-            Some("FailJob" | "FailIndex") => true,
+            Some("Ignore") => (None, None),
+            Some("FailJob" | "FailIndex") => (Some(0), None),
             _ => {
-                self.backoff_limit.is_some_and(|limit| failed >= limit)
-                    || self.backoff_limit_per_index == Some(0)
+                let per_index = self.backoff_limit_per_index;
+                let limit = self.backoff_limit.or(per_index.is_none().then_some(DEFAULT_RETRIES));
+                let uncounted = u32::try_from(status.uncounted.failed.len()).unwrap_or(u32::MAX);
+                (limit.map(|limit| limit.saturating_sub(status.failed).saturating_sub(uncounted)), per_index)
             }
         }
     }
@@ -270,6 +308,7 @@ impl WireJob {
         let Self { metadata, spec, status } = self;
         let is_true = |kind| condition(&status.conditions, kind).is_some_and(|found| found.status == "True");
         let at_once = spec.parallelism.unwrap_or(1).min(spec.completions.unwrap_or(i32::MAX));
+        let (retries_left, retries_per_index) = spec.retries(&status);
         Job {
             namespace: interner.text(&metadata.namespace),
             name: interner.text(&metadata.name),
@@ -277,7 +316,8 @@ impl WireJob {
             finished: is_true("Complete") || is_true("Failed"),
             ttl_seconds: spec.ttl_seconds_after_finished,
             parallelism: if spec.suspend == Some(true) { 0 } else { at_once },
-            fails_by_eviction: spec.fails_by_eviction(status.failed),
+            retries_left,
+            retries_per_index,
         }
     }
 }

@@ -95,7 +95,7 @@ fn deletes_nothing_where_the_label_is_missing() {
 #[test]
 fn deletes_no_pod_that_the_plan_refuses() {
     let mut world = world("true", &json!({"pods": {"whenBlocked": "EvictOthers"}}));
-    let local = Pod { empty_dirs: Box::new(["data".into()]), ..pod("local", "db", Some("a")) };
+    let local = Pod { local_volumes: empty_dirs(&["data"]), ..pod("local", "db", Some("a")) };
     world.cluster.apply_pod(local);
     world.steps_until_rest();
     assert!(world.cordoned("a"));

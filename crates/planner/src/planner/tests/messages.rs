@@ -148,8 +148,8 @@ fn publishes_an_event_when_the_blocker_of_a_node_changes() {
     assert_eq!(on_plan(&first, "Unmanaged"), Vec::<&str>::new());
     for number in 1..4 {
         let name = format!("bare-{number}");
-        let data = Box::new([Text::from("cache")]);
-        world.cluster.apply_pod(Pod { empty_dirs: data, ..pod(&name, "web", Some("a")) });
+        let data = empty_dirs(&["cache"]);
+        world.cluster.apply_pod(Pod { local_volumes: data, ..pod(&name, "web", Some("a")) });
     }
     let second = told(&mut world, "p", 3);
     let [note] = on_plan(&second, "NodeBlocked")[..] else { panic!("{second:#?}") };

@@ -91,8 +91,8 @@ use serde_json::{Value, json};
 use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, names};
 use crate::budget::recompute;
 use crate::cluster::{
-    Amount, BudgetKey, Cluster, Labels, Node, Operator, Ordinals, OwnerRef, Pdb, PdbStatus, Pod, PodPhase,
-    Requirement, Selector, Text, UnhealthyPolicy, Workload, WorkloadKind,
+    Amount, BudgetKey, Cluster, Labels, LocalKind, LocalVolume, Node, Operator, Ordinals, OwnerRef, Pdb,
+    PdbStatus, Pod, PodPhase, Requirement, Selector, Text, UnhealthyPolicy, Workload, WorkloadKind,
 };
 use crate::memory::{Memory, Permission, Right};
 use crate::planner::{Cache, Decisions, Evict, NodeChange, Plans, Request, Settings, decide};
@@ -494,4 +494,9 @@ fn evictions(requests: &[Request]) -> Vec<&str> {
         _ => None,
     });
     names.collect()
+}
+
+/// Returns emptyDir volumes with these names.
+fn empty_dirs(names: &[&str]) -> Arc<[LocalVolume]> {
+    names.iter().map(|name| LocalVolume::named(name, LocalKind::EmptyDir)).collect()
 }

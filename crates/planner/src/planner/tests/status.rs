@@ -295,7 +295,7 @@ fn names_the_pod_that_matters_most_and_counts_as_the_plan_does() {
         .service("api", &["a", "a"], Some(("maxUnavailable", 1)))
         .service("zoo", &["a"], None)
         .plan("p", &over(&["a"], &json!({"pods": {"whenBlocked": "EvictOthers"}})));
-    world.cluster.apply_pod(Pod { empty_dirs: ["tmp".into()].into(), ..pod("zoo-0", "zoo", Some("a")) });
+    world.cluster.apply_pod(Pod { local_volumes: empty_dirs(&["tmp"]), ..pod("zoo-0", "zoo", Some("a")) });
     for _ in 0..6 {
         world.step();
     }

@@ -82,7 +82,7 @@ pub fn capacity(cluster: &Cluster, plan: &DrainPlan, status: &DrainPlanStatus, n
             && is_replica
             && pod.ready
             && !pod.terminating()
-            && pod.empty_dirs.is_empty()
+            && !pod.has_empty_dir()
             && pod.protection.is_none()
     };
     let free = |node: &Node| {

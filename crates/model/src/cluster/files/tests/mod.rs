@@ -61,7 +61,7 @@ fn reads_documents_lists_and_typed_lists() {
     assert_eq!(notes, Notes { other_kinds, ..Notes::default() });
     assert_eq!(cluster.not_listed().count(), 0);
     let pod = cluster.pod(&PodKey { namespace: "shop".into(), name: "web-1-a".into() }).expect("the pod");
-    assert_eq!(&*pod.empty_dirs, ["tmp".into()]);
+    assert_eq!(pod.empty_dirs().map(|volume| &*volume.name).collect::<Vec<_>>(), ["tmp"]);
     assert_eq!(pod.owner.as_ref().map(|owner| &*owner.name), Some("web-1"));
     assert!(pod.ready);
     assert_eq!(cluster.pods_in("shop").count(), 2);

@@ -90,7 +90,7 @@ impl Drain<'_, '_> {
     /// Whether a pod writes to a directory of its node, and its replacement can start on another one.
     pub fn leaves_data_behind(&self, pod: &Pod) -> bool {
         let mut volumes = pod.lasting_claims().filter_map(|claim| self.cluster.volumes.of_claim(&claim));
-        if !pod.has_host_data && !volumes.any(|volume| volume.is_host_path) {
+        if pod.host_paths().next().is_none() && !volumes.any(|volume| volume.is_host_path) {
             return false;
         }
         let reach = Reach::of(self.cluster, pod);
