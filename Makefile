@@ -144,8 +144,8 @@ crds: build # Writes crds/drainplan.yaml, and the schema of the plan in the char
 	@$(DEBUG)/kubectl-drainplan crd > crds/drainplan.yaml.new && mv crds/drainplan.yaml.new crds/drainplan.yaml
 	@MAKE_CRDS=1 $(TEST) --test offline chart::the_schema
 
-docs: # Writes the generated pages of docs/reference from the code, the chart's values and e2e/reasons.yaml. Also writes the lists of the cases and of the public API.
-	@$(STAGE) "reference" env MAKE_DOCS=1 $(TEST) --test offline -- reference:: api::
+docs: # Writes the generated pages of docs/reference from the code, the chart's values and e2e/reasons.yaml. Also writes the list of the cases.
+	@$(STAGE) "reference" env MAKE_DOCS=1 $(TEST) --test offline -- reference::
 	@$(STAGE) "reference of the metrics" env MAKE_DOCS=1 $(TEST) --lib -- metrics::tests::page::
 
 # Fuzz runs without SEED use the seeds from 1 on, then a fifth as many steps from a random seed, which is printed.

@@ -1,6 +1,6 @@
 //! drainplan drains Kubernetes nodes for maintenance and says why a drain has not finished yet.
 //!
-//! The module [`api`] has the custom resource `DrainPlan` for other Rust programs. Its items are never removed or renamed.
+//! The module [`api`] has the custom resource `DrainPlan` for other Rust programs.
 //!
 //! # A plan in YAML and in Rust
 //!
@@ -51,9 +51,12 @@ pub mod cli;
 #[cfg(feature = "client")]
 #[doc(hidden)]
 pub mod controller;
-mod hidden;
 
 #[doc(hidden)]
-pub use hidden::{
-    budget, cluster, explain, forecast, lab, memory, other_drains, planner, reconciler, scheduler, simulate,
-};
+pub use drainplan_explain::{budget, explain, memory, scheduler};
+#[doc(hidden)]
+pub use drainplan_model::cluster;
+#[doc(hidden)]
+pub use drainplan_planner::{other_drains, planner, reconciler};
+#[doc(hidden)]
+pub use drainplan_simulate::{forecast, lab, simulate};

@@ -1,14 +1,12 @@
 //! The tests that need no cluster: of the programs, the documents and the manifests. They are one program, because each program
 //! costs a link of the whole library.
 
-mod api;
 mod chart;
 mod defaults;
 mod doctor;
 mod limits;
 mod manifests;
 mod modules;
-mod paths;
 mod programs;
 mod readme;
 mod release;

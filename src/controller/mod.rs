@@ -15,8 +15,6 @@ pub mod reboot_agent;
 mod runtime;
 pub(crate) mod transport;
 
-#[doc(hidden)]
-pub use hooks::HookOptions as OutsideOptions;
 pub use hooks::{HookOptions, evaluator};
 pub use operator::{Options, OwnPod, lease, run};
 pub use process::VERSION;
@@ -25,4 +23,4 @@ pub use runtime::chat::format::ChatFormat;
 #[cfg(test)]
 pub(crate) use runtime::chat::message::ChatMessage;
 pub use runtime::chat::{NodeMessages, NotifyOptions};
-pub use transport::{connection, permissions, protobuf, scales};
+pub use transport::{connection, protobuf, scales};

@@ -38,8 +38,6 @@ use crate::planner::{Claim, Settings};
 use command_lock::CommandLock;
 
 pub use crate::controller::runtime::command_plan::DrainEvent;
-#[doc(hidden)]
-pub use crate::controller::runtime::command_plan::DrainEvent as News;
 
 /// After this time without a sign of life a watch hangs.
 const MAX_SILENCE: Duration = Duration::from_mins(2);

@@ -12,10 +12,6 @@ mod permissions;
 mod watch_gaps;
 
 pub use anomalies::{Anomaly, FirstSeen};
-#[doc(hidden)]
-pub use checks::{
-    CheckAnswer as Verdict, CheckAnswers as Probes, CheckQuery as Probe, ObjectsQuery as ObjectsProbe,
-};
 pub use checks::{CheckAnswer, CheckAnswers, CheckQuery, ObjectsQuery, Sample, Template};
 pub use evictions::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
 pub use expectations::{ExpectedCourse, Saving, Terminations};

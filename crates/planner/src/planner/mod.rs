@@ -57,7 +57,7 @@ pub use pods::impact::without_room as drains_without_room;
 pub use pods::impact::workload_name;
 pub use report::events::{between as events_between, left_cordoned};
 pub(crate) use report::news::announce;
-pub use report::news::{chat_notices, notices, record as record_news};
+pub use report::news::chat_notices;
 pub use report::nodes::{
     Audit, Blocker as NodeBlocker, LastMaintenance, NeededWork, NodeReport, PastFailure, last_success,
 };
@@ -67,8 +67,6 @@ pub use report::urgency::{StatusChange, compare as compare_status};
 pub use report::usual_impact::is_usual_impact;
 pub use stored::claims::Claim;
 pub use stored::marks::Mark;
-#[doc(hidden)]
-pub use stored::marks::has_drained_label as is_announced;
 pub use stored::marks::{has_drained_label, has_foreign_hold, has_pending_taint, held_by};
 pub use stored::plan_state::PlanState;
 pub use warnings::set_up::has_agent as has_reboot_agent;

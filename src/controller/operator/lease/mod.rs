@@ -27,14 +27,13 @@ use crate::api::names::CHAT_PROBLEM;
 use crate::cluster::is_older_version;
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
-use crate::controller::runtime::leadership;
+use crate::controller::runtime::leadership::{self, Leadership, ReleaseHandle};
 use crate::controller::transport::call::{
     CallError, REQUEST_TIMEOUT, SLOW_ANSWER, with_timeout, write_result,
 };
 
 mod identity;
 
-pub use crate::controller::runtime::leadership::{Leadership, ReleaseHandle};
 pub use identity::{DuplicateIdentity, Identity};
 
 /// After this time without a change another replica may take the lease.

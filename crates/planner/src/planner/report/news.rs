@@ -62,19 +62,6 @@ pub fn announce(plan: &DrainPlan, status: &mut DrainPlanStatus, now: Timestamp) 
     events
 }
 
-/// The released form of `announce`.
-#[doc(hidden)]
-pub fn record(plan: &DrainPlan, status: &mut DrainPlanStatus, _: &[PlanEvent], now: Timestamp) {
-    announce(plan, status, now);
-}
-
-/// The released form of [`chat_notices`].
-#[doc(hidden)]
-#[must_use]
-pub fn notices(plan: &DrainPlan, status: &DrainPlanStatus, _: &[PlanEvent]) -> Vec<Notice> {
-    chat_notices(plan, status)
-}
-
 /// Adds the new problems of a candidate. The problem `Failed` gets the time of each message about a failure.
 fn add(reported: &mut Vec<ReportedProblem>, candidate: Candidate, now: Timestamp) {
     let is_failure = candidate.problems.iter().any(|(_, cause)| cause == FAILED);

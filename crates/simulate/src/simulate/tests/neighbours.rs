@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use crate::api::{DrainPlanStatus, NodePhase, PlanPhase};
-use crate::planner::{Settings, events_between, notices};
+use crate::planner::{Settings, chat_notices};
 use crate::simulate::{
     DrainPolicy, Longhorn, NodeSetup, OwnerKind, PlanEdit, ScenarioStep, Timing, TraceEvent, WorkloadSetup,
     World,
@@ -177,7 +177,7 @@ fn messages_during(world: &mut World, minutes: i64) -> usize {
         for event in world.take_trace() {
             if let TraceEvent::StatusWritten { plan, .. } = event {
                 let new = plan.status.as_ref().unwrap();
-                count += notices(&old, new, &events_between("p", old.status.as_ref(), new)).len();
+                count += chat_notices(&old, new).len();
                 old = plan;
             }
         }
