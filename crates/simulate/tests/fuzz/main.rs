@@ -27,6 +27,7 @@ mod impacts;
 mod incidents;
 mod invariants;
 mod kubectl;
+mod losses;
 mod maintenance;
 mod observer;
 mod operators;
@@ -71,6 +72,7 @@ const SUITES: &[(&str, Suite)] = &[
     ("rolls", || report(&rolls::run(seed(), clusters(60)))),
     ("impacts", || report(&impacts::compare(seed(), clusters(40)))),
     ("outages", || report(&outages::run(seed(), clusters(40)))),
+    ("losses", || report(&losses::run(seed(), clusters(10)))),
     ("incidents", || report(&incidents::run(seed(), number("DAYS").unwrap_or(1)))),
     ("year", || report(&year::run(seed(), number("YEARS").unwrap_or(1), number("WEEKS").unwrap_or(52)))),
     #[cfg(feature = "planted")]
