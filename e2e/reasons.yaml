@@ -99,6 +99,18 @@
   case: 326
   explain: otherwise
 
+- row: LocalData/NeverClears/host
+  when: data in a hostPath volume
+  message: >-
+    This pod keeps data on its node, in hostPath volume host (/usr/local/mysql/data), and its replacement can start on
+    another node, without that data. No rule in spec.pods.rules allows that.
+  remedy: >-
+    tie the pod to its node with a nodeSelector for kubernetes.io/hostname, or move the data to a volume that other
+    nodes can use; if the pod may lose this data, add a rule for it with action: Evict to spec.pods.rules
+  kind: Other
+  case: 540
+  explain: otherwise
+
 - row: LocalData/MayClear
   when: a pod of a Job
   message: >-
@@ -118,6 +130,18 @@
     nothing to change: wait until the pod has finished; to evict it now, change the rule or the label
   kind: Wait
   case: 130
+
+- row: AwaitingCompletion/MayClear/job
+  when: a Job without a retry
+  message: >-
+    Job once has no retry left for its pods on this node, so an eviction would make it fail. The plan waits until this
+    pod has finished, at most for spec.timeouts.node.
+  remedy: >-
+    wait until the pod has finished, with a longer spec.timeouts.node if needed; if the Job may fail, add a rule for
+    its pods with action: Evict to spec.pods.rules
+  kind: Wait
+  case: 327
+  explain: otherwise
 
 - row: AwaitingCompletion/MayClear/annotation
   when: the pod asks cluster-autoscaler for the same

@@ -222,7 +222,7 @@ fn cases() -> Vec<Drain> {
 
 /// Returns the workloads and the plan of the demo.
 fn demo() -> Result<Drain> {
-    let path = harness::in_repository("manifests/samples/rehearsal.yaml");
+    let path = harness::in_repository("manifests/samples/drain-each-node.yaml");
     let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
     let sample: Value = serde_saphyr::from_str(&text)?;
     let mut rest = sample.get("spec").cloned().context("the sample has no spec")?;

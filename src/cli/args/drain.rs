@@ -20,7 +20,7 @@ pub struct Drain {
     /// Drain a node even if it has DaemonSet pods, which stay.
     #[arg(long, switch = ())]
     pub ignore_daemonsets: bool,
-    /// Also evict pods with emptyDir volumes, whose data is lost.
+    /// Also evict pods with data in emptyDir or hostPath volumes. Their replacements do not get that data.
     #[arg(long, switch = ())]
     pub delete_emptydir_data: bool,
     /// Also evict pods without a controller, which nothing replaces.

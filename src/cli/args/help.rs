@@ -77,7 +77,7 @@ Examples:
   kubectl drainplan reboot --plan drainplan-reboot
 
   # Reboot two nodes, one after the other.
-  kubectl drainplan reboot worker-1 worker-2 --delete-emptydir-data
+  kubectl drainplan reboot worker-1 worker-2
 
   # Reboot the workers that have installed a new kernel, two at a time.
   kubectl drainplan reboot -l pool=workers --if-required --concurrency 2

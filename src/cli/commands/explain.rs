@@ -6,7 +6,9 @@ use std::sync::Arc;
 use anyhow::Context as _;
 use jiff::Timestamp;
 
-use crate::api::{DrainPlan, DrainPlanStatus, Eviction, Outlook, PodPolicy, Problem, Reason, compose};
+use crate::api::{
+    DrainPlan, DrainPlanStatus, Eviction, Outlook, PodPolicy, Problem, Reason, Unbudgeted, compose,
+};
 use crate::cli::args::{Explain, Format, Global, Scope, Which};
 use crate::cli::read::plans;
 use crate::cli::read::source::{Source, whole_name};
@@ -18,7 +20,7 @@ use crate::cli::steps::try_evictions;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
 use crate::cluster::{BudgetKey, Cluster, DrainSign, Node, Pod, PodKey};
-use crate::explain::{Explainer, Judgement};
+use crate::explain::{Explainer, Judgement, Wait};
 use crate::memory::Memory;
 use crate::planner::{Claim, Settings, selects};
 
@@ -55,7 +57,7 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
         &settings,
         |explainer, pod| match pod.node.as_ref().and_then(|node| policies.get(node)) {
             Some(policy) => explainer.judge(pod, policy),
-            None => without_plan(explainer, pod, knows_plans),
+            None => without_plan(&cluster, explainer, pod, knows_plans),
         },
     );
     let exit = if report.is_blocked() { Exit::Blocked } else { Exit::Success };
@@ -98,15 +100,19 @@ fn plan_of<'p>(plans: &'p [DrainPlan], node: &Node) -> Option<&'p DrainPlan> {
 }
 
 /// Judges a pod for a drain with unknown flags. A budget blocks each of them, so it says more than an emptyDir.
-fn without_plan(explainer: &Explainer<'_>, pod: &Pod, knows_plans: bool) -> Judgement {
-    let judgement = explainer.judge(pod, &PodPolicy::default());
-    if !judgement
-        .wait
-        .as_ref()
-        .is_some_and(|wait| matches!(wait.reason, Reason::LocalData | Reason::Unmanaged))
-    {
-        return judgement;
-    }
+fn without_plan(cluster: &Cluster, explainer: &Explainer<'_>, pod: &Pod, knows_plans: bool) -> Judgement {
+    let judgement =
+        explainer.judge(pod, &PodPolicy { unbudgeted: Some(Unbudgeted::AllAtOnce), ..PodPolicy::default() });
+    let is_by_flag = |wait: &Wait| match wait.reason {
+        Reason::AwaitingCompletion => cluster.job_that_fails_with(pod).is_some(),
+        reason => matches!(reason, Reason::LocalData | Reason::Unmanaged),
+    };
+    let Some(of_plan) = judgement.wait.as_ref().filter(|wait| is_by_flag(wait)) else { return judgement };
+    let setting = match of_plan.reason {
+        Reason::Unmanaged => "spec.pods.unmanaged: Evict",
+        _ if of_plan.is_for_own_data() => "a rule with action: Evict in spec.pods.rules",
+        _ => "spec.pods.emptyDir: Evict",
+    };
     let command = PodPolicy { is_command: true, ..PodPolicy::default() };
     let forced = explainer.judge(
         pod,
@@ -120,9 +126,10 @@ fn without_plan(explainer: &Explainer<'_>, pod: &Pod, knows_plans: bool) -> Judg
         return forced;
     }
     let mut judgement = explainer.judge(pod, &command);
-    if let Some(wait) = &mut judgement.wait {
-        let field = if wait.reason == Reason::LocalData { "emptyDir" } else { "unmanaged" };
-        wait.remedy = format!("{} (in a DrainPlan: spec.pods.{field}: Evict)", wait.remedy);
+    if let Some(wait) =
+        judgement.wait.as_mut().filter(|wait| matches!(wait.reason, Reason::LocalData | Reason::Unmanaged))
+    {
+        wait.remedy = format!("{} (in a DrainPlan: {setting})", wait.remedy);
         if !knows_plans {
             wait.outlook = Outlook::MayClear;
             wait.message = compose!(

@@ -57,7 +57,9 @@ fn problem(reason: Reason, pods: &[&PodReport]) -> Option<Problem> {
     let budgets: Vec<String> =
         example.eviction.budgets.iter().map(|name| format!("{namespace}/{name}")).collect();
     let (summary, mut message) = match reason {
-        Reason::LocalData => (format!("{these} would lose the data in emptyDir volumes"), workloads(pods)),
+        Reason::LocalData => {
+            (format!("{these} would lose the data in emptyDir or hostPath volumes"), workloads(pods))
+        }
         Reason::Unmanaged => (format!("nothing would replace {these}"), workloads(pods)),
         _ if reason.is_about_budgets() && !budgets.is_empty() => {
             let holds = plural(budgets.len(), "holds", "hold");

@@ -4,7 +4,7 @@ use drainplan_planner::planner::is_usual_impact;
 use kube::ResourceExt as _;
 
 use crate::api::words::count;
-use crate::api::{DrainPlan, ImpactKind, Message, Problem, Remedy};
+use crate::api::{DrainPlan, Eviction, ImpactKind, Message, Problem, Remedy};
 use crate::planner::remedies;
 
 /// Replaces the impact by its two worst kinds, and the command that shows all of it.
@@ -14,6 +14,9 @@ pub fn in_one_line(plan: &DrainPlan, problems: Vec<Problem>) -> Vec<Problem> {
         problems.into_iter().partition(|it| it.is_impact() && !it.objects.is_empty());
     let is_usual = |kind| plan.status.as_ref().is_some_and(|status| is_usual_impact(status, kind));
     impact.retain(|it| !it.impact_kind().is_some_and(is_usual));
+    // Such a plan deletes nothing, and its blocked nodes are a problem of their own.
+    let keeps_data = plan.spec.pod_policy().empty_dir() == Eviction::Refuse;
+    impact.retain(|it| !(keeps_data && it.has(ImpactKind::DataDeleted)));
     let Some(worst) = impact.first() else { return others };
     let kinds: Vec<String> = impact.chunk_by(|a, b| a.reason == b.reason).filter_map(phrase).collect();
     let text = match kinds.as_slice() {
@@ -44,6 +47,7 @@ fn phrase(problems: &[Problem]) -> Option<String> {
         ImpactKind::NeedsNewNodes => format!("need new nodes for {}", some("workload")),
         ImpactKind::PodsPreempted => format!("have pods of {} preempted", some("workload")),
         ImpactKind::PodsNotRecreated => format!("leave {} without some pods", some("StatefulSet")),
-        ImpactKind::DataLeftBehind => format!("move {} away from hostPath data", some("workload")),
+        ImpactKind::DataLeftBehind => format!("leave the data of {} behind", some("workload")),
+        ImpactKind::DataDeleted => format!("delete emptyDir data of {}", some("workload")),
     })
 }

@@ -199,7 +199,7 @@ impl<'a> Explainer<'a> {
         let anomalies = case.budget().into_iter().flat_map(BudgetDetails::anomalies);
         judgement.anomalies =
             anomalies.map(|anomaly| (Arc::clone(anomaly), self.snapshot.seen_since(anomaly))).collect();
-        judgement.follows_from_namespace = rules::follows_from_namespace(&case);
+        judgement.follows_from_namespace = rules::follows_from_namespace(&case, wait.is_some());
         judgement.moved_by_surge = policy.surges() && rules::is_moved_by_surge(&case);
         judgement.wait = wait;
         judgement

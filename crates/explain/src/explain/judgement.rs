@@ -114,6 +114,12 @@ impl Wait {
         self.reason == Reason::AwaitingReplacement && self.outlook != Outlook::WillClear
     }
 
+    /// Whether the pod stays for data about which somebody has to decide for this workload. One field frees all other such pods.
+    #[must_use]
+    pub fn is_for_own_data(&self) -> bool {
+        self.reason == Reason::LocalData && self.remedy_kind != RemedyKind::EditPlan && self.offers_plan_edit
+    }
+
     pub(super) fn new(
         reason: Reason,
         budgets: Vec<Text>,

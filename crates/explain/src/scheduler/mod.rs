@@ -7,6 +7,7 @@
 //! | --- | --- |
 //! | `attach_limits.rs` | whether the volumes that move may be more than nodes can attach |
 //! | `fit.rs` | [`Fit`]: whether a pod fits a node, and which pods it would preempt |
+//! | `growth.rs` | the nodes that an autoscaler may add for a pod |
 //! | `load.rs` | what the pods of a node use together |
 //! | `neighbours.rs` | affinity, anti-affinity and topology spread |
 //! | `reach.rs` | the nodes that a pod can use, whatever runs there |
@@ -17,6 +18,7 @@
 
 mod attach_limits;
 mod fit;
+mod growth;
 mod load;
 mod neighbours;
 mod reach;
@@ -29,9 +31,10 @@ mod vacancies;
 
 pub use attach_limits::{AttachLimits, VolumeCounts};
 pub use fit::{Fit, Misfit, Preemption};
+pub use growth::{may_get_new_node, new_nodes_for};
 pub use load::{Load, Rank};
 pub use neighbours::{Moves, Scene};
-pub use reach::{Reach, is_tied_to};
+pub use reach::{Reach, is_local_to, is_tied_to};
 pub use replacements::{fits_when_back, preempted_among, without_node_among, without_other_node};
 pub use shortage::{Lack, Scarce, Shortage};
 pub use unknown::{is_predictable, unmodelled};

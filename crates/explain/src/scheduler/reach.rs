@@ -3,7 +3,9 @@
 use std::hash::{Hash, Hasher};
 use std::sync::{Arc, LazyLock};
 
-use crate::cluster::{Cluster, Node, NodeTerm, Operator, Placement, Pod, Selector, Toleration};
+use crate::cluster::{
+    Cluster, Node, NodeTerm, Operator, PersistentVolume, Placement, Pod, Selector, Toleration,
+};
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
@@ -74,9 +76,15 @@ pub(super) fn volume_affinities<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<&'a 
 #[must_use]
 pub fn is_tied_to(cluster: &Cluster, pod: &Pod, node: &Node) -> bool {
     pod.placement.as_ref().is_some_and(|of| names_only(&of.labels, node) || allow_only(&of.terms, node))
-        || pod.lasting_claims().any(|claim| {
-            cluster.volumes.of_claim(&claim).is_some_and(|volume| allow_only(&volume.nodes, node))
-        })
+        || pod
+            .lasting_claims()
+            .any(|claim| cluster.volumes.of_claim(&claim).is_some_and(|volume| is_local_to(volume, node)))
+}
+
+/// Whether only this node can use a volume.
+#[must_use]
+pub fn is_local_to(volume: &PersistentVolume, node: &Node) -> bool {
+    allow_only(&volume.nodes, node)
 }
 
 /// Whether the terms of a node affinity name this node and no other.

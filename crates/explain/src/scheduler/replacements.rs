@@ -54,13 +54,17 @@ pub fn preempted_among(
 /// Whether a node could take a pod when it is empty, Ready and uncordoned.
 #[must_use]
 pub fn fits_when_back(cluster: &Cluster, pod: &Pod, node: &Node) -> bool {
-    let staying = cluster.pods_on(&node.name).map(AsRef::as_ref).filter(|pod| pod.stays());
-    let requests = &pod.placement.as_deref().unwrap_or(&ANYWHERE).requests;
-    Reach::of(cluster, pod).is_open(&node.back_in_service())
-        && Load::of(staying).leaves_room(&node.allocatable, requests)
+    Reach::of(cluster, pod).is_open(&node.back_in_service()) && has_room_when_empty(cluster, pod, node)
 }
 
-fn is_certain(cluster: &Cluster, pod: &Pod) -> bool {
+/// Whether a node has the resources for a pod beside its DaemonSet pods and static pods.
+pub(super) fn has_room_when_empty(cluster: &Cluster, pod: &Pod, node: &Node) -> bool {
+    let staying = cluster.pods_on(&node.name).map(AsRef::as_ref).filter(|pod| pod.stays());
+    Load::of(staying).leaves_room(&node.allocatable, &pod.placement.as_deref().unwrap_or(&ANYWHERE).requests)
+}
+
+/// Whether the model knows all that decides about the next node of a pod.
+pub(super) fn is_certain(cluster: &Cluster, pod: &Pod) -> bool {
     let is_known = pod.placement.as_ref().is_none_or(|of| of.near.is_empty() && of.unmodelled.is_none());
     is_known && !uses_devices(cluster, pod) && pod.owner.is_some() && !pod.tolerates_cordon()
 }

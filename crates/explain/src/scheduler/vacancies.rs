@@ -6,10 +6,13 @@ use std::sync::Arc;
 use foldhash::{HashMap, HashSet};
 
 use super::fit::{Fit, Misfit};
+use super::growth::may_get_new_node;
 use super::load::{Load, Rank};
 use super::neighbours::{Moves, Scene};
 use super::reach::{ANYWHERE, Reach};
+use super::replacements::is_certain;
 use super::shortage::{Lack, Room, Shortage};
+use super::unknown::uses_devices;
 use crate::cluster::{Cluster, Node, Placement, Pod, Resources, Text};
 
 /// Checking a pod against other orders of arrival costs a look at each node and at each pod that moves. There are so many looks.
@@ -112,12 +115,44 @@ impl<'a> Vacancies<'a> {
 
     /// Answers like [`Self::lacking`], with the amounts.
     pub fn shortage(&mut self, node: &Node, pods: &[Arc<Pod>], in_any_order: bool) -> Option<Shortage> {
+        self.search(node, pods, in_any_order, |this, pod, had_room| had_room || this.fits_later(pod))
+    }
+
+    /// Returns a pod that might have no node if `pods` left this one for good, and for which no autoscaler adds one.
+    pub fn stranded(&mut self, node: &Node, pods: &[Arc<Pod>]) -> Option<Shortage> {
+        self.search(node, pods, true, |this, pod, _| {
+            !pod.tolerates_cordon()
+                && (is_certain(this.cluster, pod) || !this.may_fit(pod))
+                && !may_get_new_node(this.cluster, pod)
+        })
+    }
+
+    /// Whether an open node has the labels and the resources for a pod whose other needs are not known for certain.
+    fn may_fit(&self, pod: &Pod) -> bool {
+        let reach = Reach::of(self.cluster, pod);
+        let requests = &pod.placement.as_deref().unwrap_or(&ANYWHERE).requests;
+        let is_counted = !uses_devices(self.cluster, pod);
+        self.open().any(|(_, open)| {
+            reach.is_open(open.node)
+                && (!is_counted || open.load.leaves_room(&open.node.allocatable, requests))
+        })
+    }
+
+    /// Returns the first pod without a node that counts. `counts` also learns whether the pod had found room on this node.
+    fn search(
+        &mut self,
+        node: &Node,
+        pods: &[Arc<Pod>],
+        in_any_order: bool,
+        counts: fn(&Self, &Pod, bool) -> bool,
+    ) -> Option<Shortage> {
         let lifted = self.close(node, pods);
         let arriving = self.smallest_first(pods.iter().chain(lifted.iter().map(|(pod, _)| pod)));
         let had_room = |pod: &Pod| lifted.iter().any(|(other, _)| other.uid == pod.uid);
-        let lacking = arriving.iter().find(|pod| !self.place(pod) && (had_room(pod) || self.fits_later(pod)));
+        let lacking = arriving.iter().find(|pod| !self.place(pod) && counts(self, pod, had_room(pod)));
         let lacking = lacking.map(|pod| Shortage { pod: Arc::clone(pod), lack: self.lack(pod, &arriving) });
-        let lacking = lacking.or_else(|| in_any_order.then(|| self.at_risk()).flatten());
+        let lacking =
+            lacking.or_else(|| in_any_order.then(|| self.at_risk(|pod| counts(self, pod, false))).flatten());
 
         for pod in &arriving {
             self.lift(pod);
@@ -132,7 +167,7 @@ impl<'a> Vacancies<'a> {
         lacking
     }
 
-    /// Lets `pods` leave a node that will come back.
+    /// Lets `pods` leave a node. [`Self::shortage`] expects it back.
     pub fn take(&mut self, node: &Node, pods: &[Arc<Pod>]) {
         let lifted = self.close(node, pods);
         for pod in self.smallest_first(pods.iter().chain(lifted.iter().map(|(pod, _)| pod))) {
@@ -164,7 +199,7 @@ impl<'a> Vacancies<'a> {
     }
 
     /// Returns a pod that has found a node, but might not if it came last.
-    fn at_risk(&self) -> Option<Shortage> {
+    fn at_risk(&self, counts: impl Fn(&Pod) -> bool) -> Option<Shortage> {
         let checked = (MAX_LOOKS / (self.nodes.len() + self.placed.len()).max(1)).max(MIN_CHECKED);
         // The largest pod is the first of the unlike ones, and mostly the answer.
         let largest = self.placed.values().next_back().map(|(pod, _)| pod);
@@ -185,7 +220,7 @@ impl<'a> Vacancies<'a> {
             if tight.peek().is_none() {
                 safe.push(pod);
             } else if let Some((name, room)) = tight.find(|(_, room)| !room.keeps_a_gap())
-                && self.fits_later(pod)
+                && counts(pod)
             {
                 return Some(Shortage { pod: Arc::clone(pod), lack: Lack::Resource(room.amounts(name)) });
             }

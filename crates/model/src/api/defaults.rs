@@ -3,9 +3,9 @@
 use jiff::SignedDuration;
 
 use super::{
-    Canary, DrainPlan, DrainPlanSpec, DurationOrZero, Eviction, JobStep, KubeletVersion, NodeOrder,
-    OnNodeTimeout, OnWindowEnd, PlanDuration, PodAction, PodPolicy, Reboot, Repeat, Then, WaitFor,
-    WhenCordoned, names, replacement,
+    Canary, CountsOn, DrainPlan, DrainPlanSpec, DurationOrZero, Eviction, JobStep, KubeletVersion, NodeOrder,
+    OnNodeTimeout, OnWindowEnd, PlanDuration, PodAction, PodPolicy, Reboot, Repeat, Then, Unbudgeted,
+    WaitFor, WhenCordoned, names, replacement,
 };
 
 impl DrainPlan {
@@ -140,7 +140,16 @@ impl DrainPlanSpec {
             // Karpenter evicts these pods, so they block no node.
             policy.unmanaged = Some(Eviction::Evict);
             policy.empty_dir = Some(Eviction::Evict);
+            policy.unbudgeted = Some(Unbudgeted::AllAtOnce);
         }
+        policy.deletes_nodes = self.expects_new_nodes();
+        policy.counts_on = if self.may_strand_pods() || self.nodes.watches_faults() {
+            CountsOn::All
+        } else if self.nodes_return() {
+            CountsOn::Returning
+        } else {
+            CountsOn::None
+        };
         policy
     }
 
@@ -183,6 +192,19 @@ impl DrainPlanSpec {
     #[must_use]
     pub fn awaits_capacity(&self) -> bool {
         self.pace.as_ref().and_then(|pace| pace.await_capacity).unwrap_or_else(|| self.is_fastest())
+    }
+
+    /// Whether the plan starts a node that takes no pods again, although its pods fit on no other. Karpenter makes room by itself.
+    #[must_use]
+    pub fn may_strand_pods(&self) -> bool {
+        self.pace.as_ref().and_then(|pace| pace.await_capacity) == Some(false)
+            || self.lets_karpenter_replace()
+    }
+
+    /// Whether the nodes of the plan take pods again.
+    #[must_use]
+    pub fn nodes_return(&self) -> bool {
+        self.then() == Some(Then::Uncordon) && !self.expects_new_nodes()
     }
 
     /// Returns the nodes that go first and alone.
@@ -366,12 +388,13 @@ impl DrainPlanSpec {
     }
 }
 
-/// Whether a policy says more than which nodes may start.
+/// Whether a policy says more than which nodes Karpenter may take.
 fn steers_evictions(pods: &PodPolicy) -> bool {
     let gates = PodPolicy {
         daemon_set_budgets: pods.daemon_set_budgets,
         rules: pods.rules.clone(),
         ..PodPolicy::default()
     };
-    *pods != gates || pods.rules.iter().any(|rule| rule.action != PodAction::AwaitOperator)
+    *pods != gates
+        || pods.rules.iter().any(|rule| !matches!(rule.action, PodAction::AwaitOperator | PodAction::Evict))
 }

@@ -73,8 +73,8 @@ pub use node_life::{NodePhase, NodeStage, WaitingFor};
 pub use node_names::{NodeNames, except};
 pub use pace::{Canary, NodeOrder, Pace};
 pub use pods::{
-    DaemonSetBudgets, Eviction, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Protected, Surge,
-    Unbudgeted, WhenBlocked,
+    CountsOn, DaemonSetBudgets, Eviction, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector,
+    Protected, Surge, Unbudgeted, WhenBlocked,
 };
 pub use predictions::Predictions;
 pub(crate) use problem::shared_domain;

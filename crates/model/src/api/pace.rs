@@ -40,9 +40,9 @@ pub struct Pace {
     /// before. A pod is available when it has been Ready for minReadySeconds. See docs/reference/pace.md#replacements. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_replacements: Option<bool>,
-    /// If true, a node waits while the cluster has no free capacity for its pods. The node waits only if the nodes in progress
-    /// will bring enough capacity back. So the plan may drain fewer nodes at once than maxConcurrentNodes allows. Default: false;
-    /// true with order: Fastest.
+    /// If true, a node waits while the cluster has no free capacity for its pods, if the nodes in progress will bring enough capacity
+    /// back. So the plan may drain fewer nodes at once than maxConcurrentNodes allows. A node that stays cordoned or is deleted always
+    /// waits for capacity, unless you write false. See docs/reference/pace.md#free-capacity. Default: false; true with order: Fastest.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_capacity: Option<bool>,
     /// How the plan chooses the next node. See docs/reference/pace.md#many-nodes-at-once. Default: ByName.

@@ -12,13 +12,14 @@ use super::{PlanDuration, RequirementOperator, name_rules, names};
 /// Which pods may be evicted, and how.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
+#[allow(clippy::struct_excessive_bools, reason = "any of them can be true together")]
 pub struct PodPolicy {
     /// Whether to evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. Default: Refuse.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<UnmanagedEviction>")]
     pub unmanaged: Option<Eviction>,
-    /// Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. See
-    /// docs/reference/blocked-pods.md#data-in-emptydir-volumes. Default: Refuse.
+    /// Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. The field does not apply to
+    /// hostPath volumes. See docs/reference/blocked-pods.md#data-on-the-node. Default: Refuse.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub empty_dir: Option<Eviction>,
     /// Whether to honor the annotations that ask not to evict a pod: karpenter.sh/do-not-disrupt and
@@ -43,7 +44,7 @@ pub struct PodPolicy {
     /// manifests/components/surge. See docs/reference/blocked-pods.md#move-a-pod-without-downtime. Default: Never.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub surge: Option<Surge>,
-    /// How to evict pods that no PodDisruptionBudget selects. Default: AllAtOnce.
+    /// How to evict pods that no PodDisruptionBudget selects. Default: OneAtATime.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unbudgeted: Option<Unbudgeted>,
     /// How long the plan waits at most for a replacement pod to be Ready before it evicts the next pod of the workload. This field
@@ -66,6 +67,23 @@ pub struct PodPolicy {
     /// `drain --skip-wait-for-delete-timeout`: a pod is no longer awaited so many seconds after it should have been gone.
     #[serde(skip)]
     pub skip_terminating_after: Option<u32>,
+    /// The plan's nodes are deleted after their drain, with their disks.
+    #[serde(skip)]
+    pub deletes_nodes: bool,
+    #[serde(skip)]
+    pub counts_on: CountsOn,
+}
+
+/// The cordoned nodes on which a plan counts for a replacement that fits no other node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum CountsOn {
+    /// Those that are uncordoned after their drain.
+    #[default]
+    Returning,
+    /// None, because the plan's nodes take no pods again.
+    None,
+    /// All, because the plan may leave pods without a node.
+    All,
 }
 
 /// Whether to evict certain pods.
@@ -136,11 +154,11 @@ pub enum Surge {
 /// How to evict pods that no PodDisruptionBudget selects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum Unbudgeted {
-    /// Evict all these pods at once.
-    #[default]
+    /// Evict all these pods at once. A workload whose replicas share a node is then down until they have started again.
     AllAtOnce,
     /// Evict one pod of each workload at a time. Evict the next pod when the replacement of the previous pod is Ready. The plan
     /// does not wait for a replacement that fits on no node, unless it knows of an autoscaler.
+    #[default]
     OneAtATime,
 }
 
@@ -172,7 +190,7 @@ pub struct PodRule {
 /// What to do with pods that match a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum PodAction {
-    /// Evict these pods.
+    /// Evict these pods, even if they lose the data in a hostPath volume or on a node that is deleted, or if their Job then fails.
     #[default]
     Evict,
     /// Leave these pods on the node. The node counts as empty although they still run.
@@ -191,6 +209,12 @@ impl PodRule {
         self.at_most.as_ref().filter(|_| self.action == PodAction::AwaitCompletion)
     }
 
+    /// Whether the user has written `Evict`. A rule whose wait is over evicts too, but still has its `atMost`.
+    #[must_use]
+    pub fn accepts_losses(&self) -> bool {
+        self.action == PodAction::Evict && self.at_most.is_none()
+    }
+
     /// Whether it is the rule for running Jobs that the chart and the samples have, with any `atMost`.
     #[must_use]
     pub fn is_for_jobs(&self) -> bool {
@@ -204,7 +228,7 @@ impl PodRule {
             && match_labels.is_empty()
             && self.namespace_selector.is_none()
             && self.order == Some(-1)
-            && self.completion_limit().is_some()
+            && self.at_most.is_some()
     }
 }
 
@@ -279,10 +303,10 @@ impl PodPolicy {
     }
 
     /// Returns how long to wait for the replacement of a pod without a budget; `None` if such pods are evicted all at
-    /// once.
+    /// once, as `kubectl drain` does.
     #[must_use]
     pub fn one_at_a_time(&self) -> Option<PlanDuration> {
-        (self.unbudgeted == Some(Unbudgeted::OneAtATime))
+        (self.unbudgeted.unwrap_or_default() == Unbudgeted::OneAtATime && !self.is_command)
             .then(|| self.unbudgeted_wait.clone().unwrap_or_else(|| PlanDuration::minutes(2)))
     }
 }

@@ -84,9 +84,9 @@ reasons! {
         Protected,
         /// The pod has no controller, and the plan does not evict such pods.
         Unmanaged,
-        /// The pod has emptyDir volumes, and the plan does not evict such pods.
+        /// The pod has data on its node, in an emptyDir, hostPath or local volume, and the plan may not give that data up.
         LocalData,
-        /// A rule of the plan, or a label of the pod, waits for the pod to finish.
+        /// The plan waits for the pod to finish, because of a rule, a label of the pod, or a Job without a retry.
         AwaitingCompletion,
         /// Other pods leave the node first: those with a lower order, or those that an operator moves.
         AwaitingOrder,
@@ -196,7 +196,7 @@ reasons! {
         AwaitingHealth,
         /// Owners of evicted pods have fewer available pods than before.
         AwaitingReplacements,
-        /// Pods of the node would find no free capacity before the nodes in progress are back.
+        /// Pods of the node would find no free capacity before the nodes in progress are back, or none at all if the node takes no pods again.
         AwaitingCapacity,
         /// The previous node has been done for less than pace.soak.
         AwaitingSoak,
@@ -374,7 +374,7 @@ reasons! {
         /// A PDB for DaemonSet pods never allows a pod to be down. The plan still takes the nodes of these pods, one at a time. See
         /// docs/reference/gates.md#pdbs-for-daemonset-pods.
         DaemonSetBudgetExceeded,
-        /// An eviction makes a Job fail permanently. See docs/reference/blocked-pods.md#jobs-without-a-retry.
+        /// An eviction that a rule or `drain` asks for makes a Job fail permanently. See docs/reference/blocked-pods.md#jobs-without-a-retry.
         JobFails,
         /// The plan evicts the only pod of a Deployment despite `pods.surge: Singletons`, because an extra replica does not help.
         /// See docs/reference/blocked-pods.md#move-a-pod-without-downtime.
@@ -516,8 +516,10 @@ reasons! {
         PodsPreempted,
         /// A StatefulSet does not create its evicted pods again, because an earlier pod is not Ready.
         PodsNotRecreated,
-        /// A pod writes to a `hostPath` volume, and its replacement can start on another node, without these data.
+        /// A rule evicts a pod with data in a `hostPath` or local volume, and its replacement does not get that data.
         DataLeftBehind,
+        /// The data in the emptyDir volumes of a pod is deleted.
+        DataDeleted,
     }
 }
 

@@ -9,7 +9,7 @@ pub(super) const NEEDS_LABEL: &str = "Karpenter replaces only nodes that have dr
     nodes.when: [{label: drainplan.dev/replacement-required}]";
 pub(super) const NO_DRAIN_FIELDS: &str = "Karpenter drains and deletes these nodes: with afterDrain.waitFor: Replacement, remove jobs, \
     onNodeTimeout, timeouts.operator, timeouts.termination, pace.order, pace.awaitCapacity, afterDrain.awaitVolumesDetached, \
-    afterDrain.leaveLoadBalancers, afterDrain.then: KeepCordoned, and all of pods but daemonSetBudgets and rules with AwaitOperator";
+    afterDrain.leaveLoadBalancers, afterDrain.then: KeepCordoned, and all of pods but daemonSetBudgets and rules with Evict or AwaitOperator";
 const POD_FIELDS: [&str; 8] = [
     "unmanaged",
     "emptyDir",
@@ -33,7 +33,7 @@ pub(super) fn has_no_drain_fields() -> String {
     let pods = POD_FIELDS.map(|field| format!("has(self.pods.{field})")).join(" || ");
     format!(
         "{IS_OTHER_PLAN} || !((has(self.pods) && ({pods} || \
-         (has(self.pods.rules) && self.pods.rules.exists(rule, rule.action != 'AwaitOperator')))) || has(self.jobs) || has(self.onNodeTimeout) || \
+         (has(self.pods.rules) && self.pods.rules.exists(rule, !(rule.action in ['Evict', 'AwaitOperator']))))) || has(self.jobs) || has(self.onNodeTimeout) || \
          (has(self.timeouts) && (has(self.timeouts.operator) || has(self.timeouts.termination))) || \
          (has(self.pace) && (has(self.pace.order) || has(self.pace.awaitCapacity))) || \
          has(self.afterDrain.awaitVolumesDetached) || has(self.afterDrain.leaveLoadBalancers) || \

@@ -123,6 +123,37 @@ impl Node {
         back
     }
 
+    /// Returns a new node of the same group, without the marks of drainers and the state of this one.
+    #[must_use]
+    pub fn new_like(&self, name: &Text) -> Self {
+        let labels = self.labels.iter().filter(|(key, _)| !key.starts_with(names::PREFIX));
+        let labels = Labels::new(labels.map(|(key, value)| (key.clone(), value.clone())));
+        let mut node = Self {
+            name: name.clone(),
+            uid: name.clone(),
+            labels: labels.with("kubernetes.io/hostname", Some(name)),
+            annotations: BTreeMap::new(),
+            maintenance: BTreeMap::new(),
+            pressure: Box::default(),
+            conditions: Box::default(),
+            volumes_in_use: Box::default(),
+            cordon: Cordon::default(),
+            ..self.back_in_service()
+        };
+        node.taints.retain(|taint| !taint.key.starts_with(names::PREFIX) && !taint.announces_removal());
+        node
+    }
+
+    /// Whether only the claim of a drain keeps the node cordoned, so that the cordon can end with that drain.
+    #[must_use]
+    pub fn is_borrowed(&self) -> bool {
+        let is_marked = |key: &str| self.annotations.contains_key(key);
+        let is_kept = self.cordon.foreign
+            || self.cordon.applied
+            || [names::WAS_CORDONED, names::KEPT_CORDONED, names::LEFT_CORDONED].into_iter().any(is_marked);
+        is_marked(names::CLAIM) && !(self.unschedulable && is_kept)
+    }
+
     /// Whether the condition Ready is True.
     #[must_use]
     pub fn is_ready(&self) -> bool {

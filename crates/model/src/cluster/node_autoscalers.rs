@@ -7,7 +7,8 @@ use super::{NODE_POOL, Node, Pod, PodPhase, Text};
 
 /// Labels of nodes whose autoscaler may run outside of the cluster. A node group of EKS grows only by one that has a pod.
 const GROUPS: [&str; 3] = [NODE_POOL, "cloud.google.com/gke-nodepool", "kubernetes.azure.com/agentpool"];
-const OTHER_TAINTS: [&str; 2] = ["DeletionCandidateOfClusterAutoscaler", "karpenter.sh/unregistered"];
+/// The taints of cluster-autoscaler.
+const TAINTS: [&str; 2] = [REMOVAL_TAINTS[0], "DeletionCandidateOfClusterAutoscaler"];
 /// The labels in which the charts and the example manifests name their program.
 const NAME_LABELS: [&str; 3] = ["app.kubernetes.io/name", "app", "k8s-app"];
 /// The priority of the class `system-cluster-critical`.
@@ -16,10 +17,12 @@ const SYSTEM_CRITICAL: i32 = 2_000_000_000;
 /// The objects that show an autoscaler.
 #[derive(Debug, Default, Clone)]
 pub struct NodeAutoscalers {
-    /// The uids of their running pods.
+    /// The uids of the running pods of cluster-autoscaler.
     pods: BTreeSet<Text>,
-    /// The nodes with one of their taints.
+    /// The nodes with one of its taints.
     tainted: BTreeSet<Text>,
+    /// The uids of the running pods of Karpenter, which adds only nodes of its own NodePools.
+    karpenter: BTreeSet<Text>,
 }
 
 impl NodeAutoscalers {
@@ -30,10 +33,15 @@ impl NodeAutoscalers {
             || GROUPS.iter().any(|label| node.labels.get(label).is_some())
     }
 
+    /// Whether a pod of Karpenter runs.
+    pub fn has_karpenter(&self) -> bool {
+        !self.karpenter.is_empty()
+    }
+
     /// Takes in the new state of a node, or its deletion.
     pub(super) fn update_node(&mut self, name: &str, new: Option<&Node>) {
         let mut taints = new.iter().flat_map(|node| &node.taints).map(|taint| &*taint.key);
-        if taints.any(|key| REMOVAL_TAINTS.contains(&key) || OTHER_TAINTS.contains(&key)) {
+        if taints.any(|key| TAINTS.contains(&key)) {
             self.tainted.insert(name.into());
         } else {
             self.tainted.remove(name);
@@ -44,15 +52,20 @@ impl NodeAutoscalers {
     pub(super) fn update_pod(&mut self, old: Option<&Pod>, new: Option<&Pod>) {
         if let Some(old) = old {
             self.pods.remove(&old.uid);
+            self.karpenter.remove(&old.uid);
         }
-        self.pods.extend(new.filter(|pod| is_autoscaler(pod)).map(|pod| pod.uid.clone()));
+        let Some(new) = new else { return };
+        // The chart of cluster-autoscaler puts the name of the cloud before its own.
+        if runs(new, |name| name.ends_with("cluster-autoscaler")) {
+            self.pods.insert(new.uid.clone());
+        } else if runs(new, |name| name == "karpenter") {
+            self.karpenter.insert(new.uid.clone());
+        }
     }
 }
 
 /// Any tenant can give a pod such a label, so it also needs a namespace or a priority that only an administrator gives.
-fn is_autoscaler(pod: &Pod) -> bool {
-    // The chart of cluster-autoscaler puts the name of the cloud before its own.
-    let is_name = |name: &str| name == "karpenter" || name.ends_with("cluster-autoscaler");
+fn runs(pod: &Pod, is_name: fn(&str) -> bool) -> bool {
     let mut names = NAME_LABELS.iter().filter_map(|label| pod.labels.get(label));
     let is_of_cluster = || {
         &*pod.namespace == "kube-system"

@@ -61,4 +61,10 @@ impl Cluster {
     pub fn may_get_node_like(&self, node: &Node) -> bool {
         self.node_indexes.autoscalers.may_add_one_like(node)
     }
+
+    /// Whether Karpenter runs, and has no node yet.
+    #[must_use]
+    pub fn awaits_first_node_of_karpenter(&self) -> bool {
+        self.node_indexes.autoscalers.has_karpenter() && !self.nodes().any(|node| node.is_of_karpenter())
+    }
 }

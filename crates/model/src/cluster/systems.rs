@@ -17,6 +17,8 @@ pub struct System {
     helpers: &'static [Sign],
     /// The pods that its operator puts back on a cordoned node.
     returning: &'static [Sign],
+    /// Its operator ties each pod with data to its node. The `hostPath` volumes of the other pods have logs and programs.
+    ties_its_data: bool,
     /// The custom resource of which each node has one, with one member. It has no scale.
     per_node: Option<&'static str>,
     /// Set if its data can be at risk although all its pods are Ready.
@@ -74,6 +76,7 @@ const GENERAL: System = System {
     members: &[],
     helpers: &[],
     returning: &[],
+    ties_its_data: false,
     per_node: None,
     check: None,
     single_instance: SingleInstance::Unknown,
@@ -104,6 +107,7 @@ const SYSTEMS: &[System] = &[
         name: "Longhorn",
         members: &[Sign::Owner("longhorn.io", "InstanceManager")],
         helpers: &[Sign::Group("longhorn.io")],
+        ties_its_data: true,
         per_node: Some("instancemanagers.longhorn.io"),
         returning: &[
             Sign::Owner("longhorn.io", "BackingImageManager"),
@@ -126,6 +130,7 @@ const SYSTEMS: &[System] = &[
         name: "Rook",
         members: &[Sign::Label("app", "rook-ceph-osd"), Sign::Label("app", "rook-ceph-mon")],
         helpers: &[Sign::HasLabel("rook_cluster")],
+        ties_its_data: true,
         check: Some(ReadyCheck { file: "rook.yaml", group: "ceph.rook.io", metric_prefix: "ceph_" }),
         ..GENERAL
     },
@@ -195,7 +200,17 @@ impl System {
     /// Whether a pod belongs to a system.
     #[must_use]
     pub fn runs(pod: &Pod) -> bool {
-        SYSTEMS.iter().any(|system| any_on(system.members, pod) || any_on(system.helpers, pod))
+        SYSTEMS.iter().any(|system| system.has(pod))
+    }
+
+    /// Whether a pod belongs to a system that ties each pod with data to its node.
+    #[must_use]
+    pub fn ties_data_of(pod: &Pod) -> bool {
+        SYSTEMS.iter().any(|system| system.ties_its_data && system.has(pod))
+    }
+
+    fn has(&self, pod: &Pod) -> bool {
+        any_on(self.members, pod) || any_on(self.helpers, pod)
     }
 }
 

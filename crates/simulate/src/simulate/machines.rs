@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::kubelet::add_kubelet;
 use super::state::WorldState;
 use super::store::whole_second;
-use super::{new_nodes, operators, scheduler, server};
+use super::{operators, scheduler, server};
 use crate::cluster::{Cluster, Node, Pod, PodPhase, Text};
 use crate::planner::Evict;
 
@@ -15,7 +15,7 @@ pub(super) fn staying_pods(cluster: &Cluster, node: &Node) -> Vec<Arc<Pod>> {
 
 pub(super) fn add_node_like(world: &mut WorldState, model: &Node, daemons: Vec<Arc<Pod>>, name: &Text) {
     let created = Some(whole_second(world.now));
-    let node = Node { uid: world.store.new_uid(name), created, ..new_nodes::like(model, name) };
+    let node = Node { uid: world.store.new_uid(name), created, ..model.new_like(name) };
     world.room.update_node(&node);
     world.store.put_node(node);
     add_kubelet(world, name);

@@ -1,15 +1,13 @@
 //! What a forecast assumes of a known autoscaler: a pod that has found no node for five minutes gets one like an existing node.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use super::kubelet::add_kubelet;
 use super::state::{Event, Origin, WorldState};
 use super::store::whole_second;
-use crate::api::names;
-use crate::cluster::{Cordon, Labels, Node, Pod, Text};
-use crate::scheduler::{Fit, Load, Reach, Scene};
+use crate::cluster::{Node, Pod, Text};
+use crate::scheduler::{Fit, Load, Scene, new_nodes_for};
 
 /// How long a new node takes until it is Ready.
 pub const NEW_NODE: Duration = Duration::from_mins(5);
@@ -42,36 +40,11 @@ pub(super) fn add_for(world: &mut WorldState, pod: &Pod) -> bool {
 /// Returns a new node on which a pod fits, and the pods that each node of its kind has.
 fn fitting_node(world: &WorldState, pod: &Pod, name: &Text) -> Option<(Node, Vec<Arc<Pod>>)> {
     let cluster = world.store.cluster();
-    let reach = Reach::of(cluster, pod);
     let fit = Fit::new(Scene { cluster, moves: &world.assumed, drained: None }, pod);
-    let mut models = cluster.nodes().filter(|node| {
-        cluster.may_get_node_like(node) && !cluster.is_control_plane(&node.name) && reach.selects(node)
-    });
-    models.find_map(|model| {
-        let mut node = like(model, name);
+    new_nodes_for(cluster, pod, name).find_map(|(mut node, model)| {
         node.created = Some(whole_second(world.now));
         let daemons: Vec<Arc<Pod>> =
             cluster.pods_on(&model.name).filter(|pod| pod.stays()).cloned().collect();
         fit.misfit(&node, &Load::of(daemons.iter().map(AsRef::as_ref))).is_none().then_some((node, daemons))
     })
-}
-
-/// Returns a node of the same group, without the marks of drainers and the state of the model.
-pub(super) fn like(model: &Node, name: &Text) -> Node {
-    let labels = model.labels.iter().filter(|(key, _)| !key.starts_with(names::PREFIX));
-    let labels = Labels::new(labels.map(|(key, value)| (key.clone(), value.clone())));
-    let mut node = Node {
-        name: name.clone(),
-        uid: name.clone(),
-        labels: labels.with("kubernetes.io/hostname", Some(name)),
-        annotations: BTreeMap::new(),
-        maintenance: BTreeMap::new(),
-        pressure: Box::default(),
-        conditions: Box::default(),
-        volumes_in_use: Box::default(),
-        cordon: Cordon::default(),
-        ..model.back_in_service()
-    };
-    node.taints.retain(|taint| !taint.key.starts_with(names::PREFIX) && !taint.announces_removal());
-    node
 }

@@ -7,7 +7,10 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use super::repairs::Diagnosis;
-use crate::api::{Command, Eviction, Finding, Outlook, PodPolicy, Protected, Reason, RemedyKind};
+use crate::api::{
+    Command, Eviction, Finding, Outlook, PodAction, PodPolicy, PodRule, Protected, Reason, RemedyKind,
+    Unbudgeted,
+};
 use crate::budget;
 use crate::cluster::{Cluster, Pdb, Pod};
 use crate::explain::{Clock, Explainer, Thresholds, Wait};
@@ -68,7 +71,8 @@ impl Present {
         for budget in budgets.filter(|budget| !mistaken.contains(&budget.key())) {
             present.judge(cluster, &explainer, budget);
         }
-        let policy = PodPolicy::default();
+        // The pods that only wait for their turn block nothing.
+        let policy = PodPolicy { unbudgeted: Some(Unbudgeted::AllAtOnce), ..PodPolicy::default() };
         let waits = cluster
             .pods()
             .filter(|pod| pod.node.is_some())
@@ -142,6 +146,7 @@ fn worst_wait(cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) -> Opt
         unmanaged: Some(Eviction::Evict),
         empty_dir: Some(Eviction::Evict),
         protected: Some(Protected::Ignore),
+        rules: vec![PodRule { action: PodAction::Evict, ..PodRule::default() }],
         ..PodPolicy::default()
     };
     let is_evicted =

@@ -15,6 +15,7 @@ use crate::cli::steps::try_evictions;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
 use crate::cluster::{Cluster, Pod};
+use crate::explain::data_left_behind;
 use crate::memory::{Memory, Right};
 use crate::planner::{Settings, drains_without_room, impact_as_problems};
 
@@ -94,6 +95,9 @@ fn would_be_evicted(cluster: &Cluster, pod: &Pod, waits_for: Option<&str>, polic
         (pod.owner.is_none() && !pod.finished()).then(|| "nothing creates it again".to_owned()),
         cluster.job_that_fails_with(pod).map(|job| format!("Job {} fails and is not tried again", job.name)),
         pod.has_empty_dir().then(|| "the data in its emptyDir volumes is deleted".to_owned()),
+        data_left_behind(cluster, pod, false)
+            .first()
+            .map(|volume| format!("the data in its {volume} stays behind")),
     ];
     let lost: Vec<String> = lost.into_iter().flatten().collect();
     let lost = if lost.is_empty() { String::new() } else { format!(": {}", lost.join(", ")) };

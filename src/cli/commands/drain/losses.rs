@@ -1,4 +1,4 @@
-//! What a drain destroys because its flags allow it: pods, data and budgets.
+//! What a drain destroys because its flags allow it: pods, data, Jobs and budgets.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use crate::api::PodPolicy;
 use crate::cli::terminal::table::names;
 use crate::cluster::{Cluster, Pod};
-use crate::explain::{Clock, Explainer, Thresholds, Treatment};
+use crate::explain::{Clock, Explainer, Thresholds, Treatment, data_left_behind};
 use crate::memory::Memory;
 
 /// Returns the pods that have to leave a node.
@@ -25,17 +25,25 @@ fn running<'c>(cluster: &'c Cluster, nodes: &'c [String], policy: &PodPolicy) ->
     pods.filter(|pod| !pod.finished() && !pod.terminating()).collect()
 }
 
-/// Returns a sentence about the pods that nothing creates again, and one about those that lose data.
+/// Returns one sentence for each kind of loss: of pods, of data, and of Jobs.
 pub fn sentences(cluster: &Cluster, nodes: &[String], policy: &PodPolicy) -> Vec<String> {
     let pods = running(cluster, nodes, policy);
-    let sentence = |loss: &str, has: fn(&Pod) -> bool| {
+    let sentence = |loss: &str, has: &dyn Fn(&Pod) -> bool| {
         let lost: Vec<String> =
             pods.iter().filter(|pod| has(pod)).map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
         (!lost.is_empty()).then(|| format!("{loss}: {}", names(&lost)))
     };
-    let unmanaged = sentence("no controller creates these pods again", |pod| pod.owner.is_none());
-    let with_data = sentence("these pods lose the data in their emptyDir volumes", Pod::has_empty_dir);
-    unmanaged.into_iter().chain(with_data).collect()
+    let losses = [
+        sentence("no controller creates these pods again", &|pod| pod.owner.is_none()),
+        sentence("these pods lose the data in their emptyDir volumes", &Pod::has_empty_dir),
+        sentence("these pods leave the data in their hostPath volumes behind", &|pod| {
+            !data_left_behind(cluster, pod, false).is_empty()
+        }),
+        sentence("the Jobs of these pods fail, because they have no retry left", &|pod| {
+            cluster.job_that_fails_with(pod).is_some()
+        }),
+    ];
+    losses.into_iter().flatten().collect()
 }
 
 /// Returns one sentence with each budget that loses more healthy pods than it allows.

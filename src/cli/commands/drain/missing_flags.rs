@@ -9,7 +9,7 @@ use crate::api::{PodPolicy, Reason};
 use crate::cli::args::drain::Drain;
 use crate::cli::terminal::table::names;
 use crate::cluster::{Cluster, Pod};
-use crate::explain::{Clock, Explainer, Thresholds, Treatment};
+use crate::explain::{Clock, Explainer, Thresholds, Treatment, kept_data};
 use crate::memory::Memory;
 
 /// Returns what is missing for which node.
@@ -27,6 +27,7 @@ pub fn find(
         let mut of_daemon_sets = Vec::new();
         let mut unmanaged = Vec::new();
         let mut with_data = Vec::new();
+        let mut with_host_data = Vec::new();
         let is_selected =
             |pod: &&Arc<Pod>| arguments.pod_selector.as_ref().is_none_or(|labels| labels.select(&pod.labels));
         for pod in cluster.pods_on(node).filter(|pod| !pod.finished() && !pod.mirror).filter(is_selected) {
@@ -42,9 +43,9 @@ pub fn find(
                     if reason == Some(Reason::Unmanaged) {
                         unmanaged.push(name(pod));
                     }
-                    if pod.has_empty_dir() && !arguments.delete_emptydir_data {
-                        with_data.push(name(pod));
-                    }
+                    let kept = kept_data(cluster, pod, policy);
+                    with_data.extend((!kept.empty_dirs.is_empty()).then(|| name(pod)));
+                    with_host_data.extend((!kept.others.is_empty()).then(|| name(pod)));
                 }
                 Treatment::Ignore | Treatment::Evict => {}
             }
@@ -56,6 +57,11 @@ pub fn find(
                 with_data,
                 "emptyDir volumes have data of",
                 "--delete-emptydir-data evicts them and deletes that data",
+            ),
+            (
+                with_host_data,
+                "hostPath volumes have data of",
+                "--delete-emptydir-data evicts them, and their replacements do not get that data",
             ),
         ];
         let problems = problems.into_iter().filter(|(pods, ..)| !pods.is_empty());

@@ -29,6 +29,7 @@ pub fn of(arguments: &Drain) -> DrainPlan {
             max_concurrent_nodes: Some(arguments.concurrency.clone().unwrap_or_else(all)),
             max_unhealthy_nodes: Some(all()),
             await_replacements: Some(false),
+            await_capacity: Some(false),
             ..Pace::default()
         }),
         windows: Vec::new(),

@@ -15,7 +15,7 @@ use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table::paragraph;
 use crate::cluster::Node;
-use crate::explain::{Clock, Explainer};
+use crate::explain::{Clock, Explainer, kept_data};
 use crate::forecast::{self, Forecast, NoForecast, NodeForecast, Question};
 use crate::memory::Memory;
 use crate::planner::{Claim, Claimant, CordonedNode, impact_as_problems, selects, shows};
@@ -223,8 +223,13 @@ impl<'a> Preview<'a> {
                 Problem::error("Blocked", text).titled(format!("{} would not be rebooted", list(&names))),
             );
         }
-        // These have their flags.
-        problems.retain(|it| !matches!(it.pod_reason(), Some(Reason::LocalData | Reason::Unmanaged)));
+        // Pods with emptyDir volumes and pods without a controller have their flags.
+        problems.retain(|it| match it.pod_reason() {
+            Some(Reason::LocalData) => {
+                it.message.remedies.first().is_some_and(|remedy| remedy.kind != RemedyKind::EditPlan)
+            }
+            reason => reason != Some(Reason::Unmanaged),
+        });
         problems
     }
 
@@ -259,7 +264,10 @@ impl<'a> Preview<'a> {
         ] {
             let pods = self.nodes.iter().flat_map(|node| cluster.pods_on(&node.name));
             let refused = pods
-                .filter(|pod| explainer.judge(pod, &policy).wait.is_some_and(|wait| wait.reason == reason));
+                .filter(|pod| explainer.judge(pod, &policy).wait.is_some_and(|wait| wait.reason == reason))
+                .filter(|pod| {
+                    reason != Reason::LocalData || !kept_data(cluster, pod, &policy).empty_dirs.is_empty()
+                });
             let names: Vec<String> = refused.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
             if !names.is_empty() {
                 let text = compose!("the reboot may not evict {} ({reason})", list(&names));

@@ -2,6 +2,7 @@
 
 pub mod budget;
 pub mod deletions;
+pub mod local_data;
 pub mod owners;
 pub mod refusals;
 pub mod stateful_sets;

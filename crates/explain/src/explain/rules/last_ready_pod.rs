@@ -1,12 +1,12 @@
 //! The last Ready pod of a workload without a budget stays while a replacement has failed. Its own replacement would fail too.
 
 use super::case::Case;
-use crate::api::{Command, Message, Outlook, Remedy, compose};
-use crate::cluster::{OwnerRef, Pod, RestartPolicy, Workload};
+use crate::api::{Command, CountsOn, Message, Outlook, Remedy, compose};
+use crate::cluster::{Node, OwnerRef, Pod, RestartPolicy, Workload};
 use crate::explain::facts::{owners, stateful_sets, unready};
 use crate::explain::judgement::Explanation;
 use crate::explain::messages;
-use crate::scheduler::fits_when_back;
+use crate::scheduler::{fits_when_back, may_get_new_node};
 
 /// Explains such a pod. `has_time` says that a missing pod is not overdue yet.
 pub fn explain(case: &Case<'_, '_>, has_time: bool) -> Option<Explanation> {
@@ -25,7 +25,7 @@ pub fn explain(case: &Case<'_, '_>, has_time: bool) -> Option<Explanation> {
     let (cause, remedy) = match failing.min_by_key(|other| &other.name) {
         Some(other) => of_failing(case, other),
         None if let Some(other) =
-            others().filter(|other| fits_no_node(case, other)).min_by_key(|it| &it.name) =>
+            others().filter(|other| fits_no_node(case, other, has_time)).min_by_key(|it| &it.name) =>
         {
             of_homeless(other)
         }
@@ -57,18 +57,23 @@ fn is_in_crash_loop(case: &Case<'_, '_>, pod: &Pod) -> bool {
     pod.crash_loop_until().is_some_and(|until| !case.snapshot.clock.has_come(until))
 }
 
-/// Whether the scheduler finds no node for a pod, and neither the end of a drain nor an autoscaler will bring one.
-fn fits_no_node(case: &Case<'_, '_>, pod: &Pod) -> bool {
+/// Whether the scheduler finds no node for a pod, and the end of a drain will not bring one. An autoscaler has the time of a replacement
+/// to add one, because its pool may have a fixed size.
+fn fits_no_node(case: &Case<'_, '_>, pod: &Pod, has_time: bool) -> bool {
     let cluster = case.snapshot.cluster;
-    let Some(own) = case.pod.node.as_ref().and_then(|name| cluster.node(name)) else { return false };
-    let mut drained = cluster.nodes().filter(|node| node.unschedulable || node.name == own.name);
+    let is_drained = |node: &Node| node.unschedulable || case.pod.node.as_ref() == Some(&node.name);
+    let counts = |node: &Node| match case.policy.counts_on {
+        CountsOn::All => is_drained(node),
+        CountsOn::Returning => is_drained(node) && (!node.unschedulable || node.is_borrowed()),
+        CountsOn::None => false,
+    };
     pod.finds_no_node()
-        && !cluster.may_get_node_like(own)
-        && !drained.any(|node| fits_when_back(cluster, pod, node))
+        && !cluster.nodes().any(|node| counts(node) && fits_when_back(cluster, pod, node))
+        && !(has_time && may_get_new_node(cluster, pod))
 }
 
 fn of_homeless(pod: &Pod) -> (Message, Remedy) {
-    let cause = compose!("{} fits no node, not even a cordoned one", messages::pod(pod));
+    let cause = compose!("{} fits no node, not even one that a drain will give back", messages::pod(pod));
     let look = Command::on_object("describe", "pod", &pod.namespace, &pod.name);
     (cause, Remedy::run(format!("give {} a node; its events say what the nodes lack", pod.name), look))
 }

@@ -4,6 +4,7 @@ mod budget_numbers;
 pub mod case;
 mod exhausted;
 mod last_ready_pod;
+mod local_data;
 mod never_allows;
 mod one_at_a_time;
 mod operators;
@@ -11,6 +12,7 @@ mod plan;
 mod refused;
 mod replacements;
 mod returns_to_node;
+mod selection;
 mod shrunk;
 mod stale;
 mod surge;
@@ -18,12 +20,14 @@ mod sync_failed;
 mod terminating;
 mod trial;
 
+use super::facts::local_data::has_host_data;
 use super::facts::{owners, stateful_sets};
 use super::judgement::Explanation;
 use crate::api::{Outlook, PodAction, Reason, Remedy, compose};
 use crate::budget::Cause;
 use crate::cluster::RestartPolicy;
 use case::Case;
+pub use local_data::kept_data;
 pub use never_allows::{blocks_at_minimum, counts_no_pod, never_allows, overlapping_budgets};
 pub use operators::after_timeout;
 pub use plan::{
@@ -42,7 +46,7 @@ pub const RULES: &[(Reason, Rule)] = &[
     (Reason::NamespaceTerminating, terminating::namespace_terminating),
     (Reason::Protected, plan::protected),
     (Reason::Unmanaged, plan::unmanaged),
-    (Reason::LocalData, plan::local_data),
+    (Reason::LocalData, local_data::local_data),
     (Reason::AwaitingCompletion, plan::awaiting_completion),
     // Depends on the other pods of the node: see `node_waits`.
     (Reason::AwaitingOrder, |_| None),
@@ -93,11 +97,14 @@ pub fn explain(case: &Case<'_, '_>) -> Option<(Reason, Explanation)> {
 
 /// Whether the objects of the pod's namespace, the evictions in flight there and the time decide why the pod waits, apart from
 /// anomalies.
-pub fn follows_from_namespace(case: &Case<'_, '_>) -> bool {
-    // Such pods wait after earlier evictions, also after those of the last hours.
-    let is_one_of_many = case.policy.one_at_a_time().is_some() && case.verdict.cause == Cause::NoBudget;
-    // Other nodes decide whether such a pod returns.
-    !is_one_of_many && !case.pod.tolerates_cordon()
+pub fn follows_from_namespace(case: &Case<'_, '_>, waits: bool) -> bool {
+    let (cluster, pod) = (case.snapshot.cluster, case.pod);
+    // While its owner lacks pods, such a pod waits after earlier evictions, also after those of the last hours.
+    let is_one_of_many = case.policy.one_at_a_time().is_some()
+        && case.verdict.cause == Cause::NoBudget
+        && (waits || !one_at_a_time::has_all_pods(cluster, pod));
+    // Other nodes decide whether a pod returns.
+    !is_one_of_many && !pod.tolerates_cordon() && !has_host_data(cluster, pod)
 }
 
 /// Returns the first explanation among some reasons.

@@ -10,7 +10,7 @@ use crate::cluster::{Cluster, OwnerRef, Pod};
 use crate::explain::facts::owners;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
-use crate::scheduler::is_tied_to;
+use crate::scheduler::may_get_new_node;
 
 /// Another pod of the owner is missing. It still has time to be replaced, or this pod is the last one that works.
 pub fn awaiting_replacement(case: &Case<'_, '_>) -> Option<Explanation> {
@@ -82,7 +82,7 @@ fn awaited<'c>(case: &'c Case<'_, '_>, wait: SignedDuration) -> Option<Awaited<'
         if sibling.uid == pod.uid {
             continue;
         }
-        if sibling.finds_no_node() && !may_get_new_node(cluster, sibling, pod) {
+        if sibling.finds_no_node() && !may_get_new_node(cluster, sibling) {
             // No wait gives it a node.
             continue;
         }
@@ -101,8 +101,9 @@ fn awaited<'c>(case: &'c Case<'_, '_>, wait: SignedDuration) -> Option<Awaited<'
     latest.filter(|awaited| !case.snapshot.clock.has_come(awaited.until))
 }
 
-/// Whether an autoscaler may help a replacement, by a node like that of the pod that waits.
-fn may_get_new_node(cluster: &Cluster, replacement: &Pod, waiting: &Pod) -> bool {
-    let node = waiting.node.as_ref().and_then(|name| cluster.node(name));
-    node.is_some_and(|node| cluster.may_get_node_like(node) && !is_tied_to(cluster, replacement, node))
+/// Whether the owner of a pod has all its pods, and each has a node.
+pub fn has_all_pods(cluster: &Cluster, pod: &Pod) -> bool {
+    let Some((owner, top)) = pod.owner.as_ref().zip(cluster.workload_of(pod)) else { return true };
+    let wants = cluster.workload(&owner.uid).map_or(0, |workload| workload.replicas);
+    cluster.count_pods_of(&owner.uid).placed >= wants && cluster.count_pods_of(&top.uid).unbound == 0
 }

@@ -1,17 +1,16 @@
-//! Pods that the plan does not evict: its rules, and labels, annotations and volumes of the pods.
+//! Pods that the plan does not evict: its rules, and labels, annotations and Jobs of the pods.
 //!
 //! The treatment of DaemonSet pods, mirror pods and pods with local data follows `kubectl drain` (`pkg/drain/filters.go`).
 
 use jiff::SignedDuration;
 
 use super::case::Case;
+use super::local_data::kept_data;
+use super::selection::rule;
 use crate::api::{
-    Eviction, Message, Outlook, PlanDuration, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector,
-    Remedy, RemedyKind, after, compose, names,
+    Message, Outlook, PlanDuration, PodAction, PodPolicy, PodRule, Remedy, RemedyKind, after, compose, names,
 };
-use crate::cluster::{
-    Cluster, Labels, LocalKind, LocalVolume, Operator, OwnerRef, Pod, Protection, RestartPolicy, System, Text,
-};
+use crate::cluster::{Cluster, Job, OwnerRef, Pod, Protection, RestartPolicy, System};
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
@@ -31,7 +30,8 @@ pub fn action(snapshot: Snapshot<'_>, pod: &Pod, policy: &PodPolicy) -> (PodActi
         Some(rule) => (rule.action, rule.order.unwrap_or(0)),
         None => (action_without_rule(cluster, pod), 0),
     };
-    let is_awaited = action == PodAction::Evict && asks_to_complete(pod, policy);
+    let is_awaited = (action == PodAction::Evict && asks_to_complete(pod, policy))
+        || (action != PodAction::Skip && job_without_retry(cluster, pod, policy).is_some());
     (if is_awaited { PodAction::AwaitCompletion } else { action }, order)
 }
 
@@ -54,7 +54,16 @@ pub fn has_operator_rule(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> bo
 /// Returns for how long a rule waits until a pod has finished, if the pod is evicted afterwards.
 #[must_use]
 pub fn completion_limit<'p>(cluster: &Cluster, pod: &Pod, policy: &'p PodPolicy) -> Option<&'p PlanDuration> {
-    rule(cluster, pod, policy)?.completion_limit().filter(|_| !asks_to_complete(pod, policy))
+    let limit = rule(cluster, pod, policy)?.completion_limit()?;
+    (!asks_to_complete(pod, policy) && job_without_retry(cluster, pod, policy).is_none()).then_some(limit)
+}
+
+/// Returns the Job that an eviction would make fail, unless the user has said what to do with its pod. The rule of the chart is about
+/// Jobs that can retry, and `AwaitOperator` is about budgets.
+fn job_without_retry<'c>(cluster: &'c Cluster, pod: &Pod, policy: &PodPolicy) -> Option<&'c Job> {
+    let job = cluster.job_that_fails_with(pod)?;
+    let decides = |rule: &PodRule| !rule.is_for_jobs() && rule.action != PodAction::AwaitOperator;
+    (!policy.is_command && !rule(cluster, pod, policy).is_some_and(decides)).then_some(job)
 }
 
 /// Whether a plan waits without a limit for a pod that it would evict: the pod upgrades its machine, or has the annotation for which
@@ -67,19 +76,6 @@ fn asks_to_complete(pod: &Pod, policy: &PodPolicy) -> bool {
 /// An eviction would leave the machine half upgraded. A command evicts what `kubectl drain` evicts.
 fn is_awaited_upgrade(pod: &Pod, policy: &PodPolicy) -> bool {
     !policy.is_command && pod.upgrades_its_machine()
-}
-
-/// Returns the first rule that matches a pod.
-fn rule<'p>(cluster: &Cluster, pod: &Pod, policy: &'p PodPolicy) -> Option<&'p PodRule> {
-    if policy.rules.is_empty() {
-        return None;
-    }
-    let none = Labels::default();
-    let namespace = cluster.namespace(&pod.namespace).map_or(&none, |namespace| &namespace.labels);
-    policy.rules.iter().find(|rule| {
-        rule.namespace_selector.as_ref().is_none_or(|selector| matches(selector, namespace))
-            && rule.pod_selector.as_ref().is_none_or(|selector| matches(selector, &pod.labels))
-    })
 }
 
 /// Whether a pod belongs to a Job of a plan. No rule overrides that, so it depends on the namespace, in which no tenant can write.
@@ -99,17 +95,6 @@ pub fn is_of_custom_daemon_set(pod: &Pod) -> bool {
     pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "DaemonSet" && owner.is_custom())
 }
 
-fn matches(selector: &PodSelector, labels: &Labels) -> bool {
-    let equal = |(key, value): (&String, &String)| labels.get(key).is_some_and(|own| **own == **value);
-    selector.match_labels.iter().all(equal)
-        && selector.match_expressions.iter().all(|requirement| holds(requirement, labels))
-}
-
-fn holds(requirement: &PodRequirement, labels: &Labels) -> bool {
-    let listed = |value: &Text| requirement.values.iter().any(|wanted| **wanted == **value);
-    Operator::from(requirement.operator).holds(labels.get(&requirement.key), listed)
-}
-
 /// Returns what a drain does with a pod. A terminating pod is never refused: nobody needs to evict it.
 pub fn treatment(
     cluster: &Cluster,
@@ -121,7 +106,7 @@ pub fn treatment(
     let refused = action == PodAction::AwaitCompletion
         || is_protected(pod, policy, clock)
         || (controller(cluster, pod).is_none() && !policy.evicts_unmanaged())
-        || !kept_empty_dirs(pod, policy).is_empty();
+        || !kept_data(cluster, pod, policy).is_empty();
     let of_daemon_set = pod.daemon_set().is_some() && controller(cluster, pod).is_some();
     let is_finished = pod.finished_by_itself();
     let stays = pod.mirror || (is_finished && !policy.is_command) || is_skipped(pod, policy, clock);
@@ -132,16 +117,6 @@ pub fn treatment(
     } else {
         Treatment::Evict
     }
-}
-
-/// Returns the emptyDir volumes whose data the plan does not delete.
-fn kept_empty_dirs<'p>(pod: &'p Pod, policy: &PodPolicy) -> Vec<&'p Text> {
-    let is_kept = |volume: &&LocalVolume| match policy.empty_dir() {
-        Eviction::Refuse => true,
-        Eviction::IfMarkedSafe => volume.kind != LocalKind::SafeEmptyDir,
-        Eviction::Evict => false,
-    };
-    pod.empty_dirs().filter(is_kept).map(|volume| &volume.name).collect()
 }
 
 /// Whether a terminating pod is no longer awaited. kubectl counts whole seconds.
@@ -252,46 +227,6 @@ pub fn unmanaged(case: &Case<'_, '_>) -> Option<Explanation> {
     })
 }
 
-/// An eviction deletes data of the pod.
-pub fn local_data(case: &Case<'_, '_>) -> Option<Explanation> {
-    let pod = case.pod;
-    let kept = kept_empty_dirs(pod, case.policy);
-    let waits =
-        case.treatment == Treatment::Refuse && case.action != PodAction::AwaitCompletion && !kept.is_empty();
-    let (refused, allow) = if case.policy.is_command {
-        (
-            "this drain does not do that without --delete-emptydir-data",
-            Remedy::other(
-                "if all pods on its nodes may lose such data, run the drain again with --delete-emptydir-data",
-            ),
-        )
-    } else if case.policy.empty_dir == Some(Eviction::IfMarkedSafe) {
-        (
-            "no annotation marks that as safe (spec.pods.emptyDir: IfMarkedSafe)",
-            Remedy::other(
-                "if the pod may lose this data, list each such volume in its annotation \
-             cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes, with commas between them",
-            ),
-        )
-    } else {
-        (
-            "the plan does not allow that (spec.pods.emptyDir: Refuse)",
-            Remedy::edit_plan(
-                "if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan",
-            ),
-        )
-    };
-    waits.then(|| Explanation {
-        outlook: Outlook::NeverClears,
-        message: compose!(
-            "An eviction deletes the data in this pod's emptyDir {} {}, and {refused}.",
-            if kept.len() == 1 { "volume" } else { "volumes" },
-            messages::list(&kept, ToString::to_string),
-        ),
-        remedy: allow,
-    })
-}
-
 /// The plan waits for the pod to finish.
 pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
     let pod = case.pod;
@@ -319,6 +254,21 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
     }
     if let Some(protection) = pod.protection.as_ref().filter(|_| asks_to_complete(pod, case.policy)) {
         return Some(awaited_by_annotation(pod, protection));
+    }
+    if let Some(job) = job_without_retry(case.snapshot.cluster, pod, case.policy) {
+        return Some(Explanation {
+            outlook: Outlook::MayClear,
+            message: compose!(
+                "Job {} has no retry left for its pods on this node, so an eviction would make it fail. The plan waits until this pod has \
+                 finished, at most for spec.timeouts.node.",
+                job.name
+            ),
+            remedy: Remedy::wait(
+                "wait until the pod has finished, with a longer spec.timeouts.node if needed; if the Job may fail, add a rule for its pods \
+                 with action: Evict to spec.pods.rules",
+            )
+            .or_edit_plan(),
+        });
     }
     if let Some(limit) = completion_limit(case.snapshot.cluster, pod, case.policy) {
         return Some(Explanation {

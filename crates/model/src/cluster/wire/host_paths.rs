@@ -9,7 +9,7 @@ use super::meta::or_default;
 use super::resources::Mount;
 
 /// The directories of sockets, logs and devices. They mean the same on a node and in a container.
-const NO_DATA: [&str; 7] = ["/dev", "/proc", "/run", "/sys", "/var/lib/ceph/crash", "/var/log", "/var/run"];
+const NO_DATA: [&str; 6] = ["/dev", "/proc", "/run", "/sys", "/var/log", "/var/run"];
 
 /// The directories in which a machine has its own programs and settings.
 const OF_MACHINE: [&str; 24] = [
@@ -139,7 +139,6 @@ mod tests {
             ("/var/snap/microk8s/common/var/lib/kubelet/plugins/a", "/csi/"),
             ("/etc/ca-certificates", "/etc/ca-certificates"),
             ("/var/lib/rook/rook-ceph/log", "/var/log/ceph"),
-            ("/var/lib/rook/rook-ceph/crash", "/var/lib/ceph/crash"),
             ("/var/lib/rook/exporter", "/run/ceph"),
         ] {
             assert_eq!(

@@ -207,6 +207,12 @@ impl JudgedPod {
         self.is_moved_by_operator() && budget::blocks_as_single_instance(cluster, &self.pod)
     }
 
+    /// Whether an eviction would cost data or work. Karpenter does not know that.
+    pub fn must_be_spared(&self) -> bool {
+        let wait = self.judgement.wait.as_ref();
+        wait.is_some_and(|wait| matches!(wait.reason, Reason::LocalData | Reason::AwaitingCompletion))
+    }
+
     /// Whether the pod never leaves by itself.
     pub fn never_clears(&self) -> bool {
         self.judgement.wait.as_ref().is_some_and(|wait| wait.outlook == Outlook::NeverClears)

@@ -1,5 +1,6 @@
 //! Whether a plan may work now, and why not.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -26,6 +27,8 @@ pub struct Findings {
     pub stops: Vec<Stop>,
     pub new_nodes: NewNodeHealth,
     pub kured: Option<Kured>,
+    /// The nodes whose pods a run would leave without one, once a preflight has asked.
+    pub without_room: OnceCell<BTreeMap<Text, Message>>,
     /// Why a canary that is done has not passed.
     pub canary: Option<Message>,
     /// Why a standing plan starts no run.

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::words::MAX_NAMES;
 use crate::api::{PlanWarning, Problem, WarningReason};
+use crate::cluster::Text;
 use crate::planner::messages::impact::{self, Outage};
 use crate::planner::messages::remedies;
 
@@ -21,6 +22,10 @@ pub struct Impact {
     pub preempted: BTreeSet<String>,
     pub not_recreated: BTreeSet<String>,
     pub leaving_data: BTreeSet<String>,
+    /// The workloads whose emptyDir volumes are deleted, with the mount paths.
+    pub deleted_data: BTreeMap<String, BTreeSet<Text>>,
+    /// Whether the plan does not allow that yet. Its author then needs the list to decide.
+    pub keeps_empty_dirs: bool,
 }
 
 impl Impact {
@@ -36,6 +41,7 @@ impl Impact {
             self.insert_outage(workload, why);
         }
         self.lacks_room |= other.lacks_room;
+        self.keeps_empty_dirs |= other.keeps_empty_dirs;
         self.lost_work.extend(other.lost_work);
         self.load_balancers.extend(other.load_balancers);
         self.unchecked_systems.extend(other.unchecked_systems);
@@ -44,6 +50,9 @@ impl Impact {
         self.preempted.extend(other.preempted);
         self.not_recreated.extend(other.not_recreated);
         self.leaving_data.extend(other.leaving_data);
+        for (workload, paths) in other.deleted_data {
+            self.deleted_data.entry(workload).or_default().extend(paths);
+        }
     }
 
     /// Returns one problem for each kind and remedy, with all its objects.
@@ -57,6 +66,7 @@ impl Impact {
             any(&self.not_recreated).map(impact::pods_not_recreated),
         ];
         let others = [
+            impact::data_deleted(&self.deleted_data, self.keeps_empty_dirs),
             any(&self.preempted).map(impact::pods_preempted),
             any(&self.lost_work).map(impact::work_lost),
             any(&self.load_balancers).map(impact::load_balancer_targets),

@@ -18,7 +18,7 @@ use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::order::domains;
-use crate::planner::pods::moving_pods::{nodes_return, would_leave};
+use crate::planner::pods::moving_pods::would_leave;
 use crate::planner::pods::stranded;
 use crate::planner::stored::plan_state::NodeState;
 use crate::scheduler::{Shortage, Vacancies};
@@ -159,7 +159,7 @@ pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Problem> {
         draft.targets.remaining.in_order.iter().filter(can_start).filter_map(|name| ctx.cluster.node(name));
     let nodes: Vec<&Node> = nodes.map(AsRef::as_ref).collect();
     let mut warnings = Vec::from_iter(unmodelled_pods::check(draft, ctx, &nodes, limit));
-    if limit < 2 || !needs_warning(draft, ctx) || !nodes_return(&draft.plan.spec) {
+    if limit < 2 || !needs_warning(draft, ctx) || !draft.plan.spec.nodes_return() {
         return warnings;
     }
     let mut domains: BTreeMap<&str, Vec<&Node>> = BTreeMap::new();

@@ -14,6 +14,7 @@ pub mod domain;
 pub mod earlier_jobs;
 pub mod karpenter;
 pub mod kured;
+pub mod lasting_room;
 pub mod load_balancers;
 pub mod maintainable;
 pub mod members;
@@ -100,6 +101,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("window", &[Queue, Start], EachNode(|c| window::hold(c.draft, c.ctx))),
     Gate("load balancers", &[Start], EachNode(|c| load_balancers::hold(c.draft, c.ctx, c.node, c.round.in_progress.len()))),
     Gate("other plans", &[Start], EachNode(|c| c.round.other_plans(c.draft, c.ctx, c.node))),
+    Gate("lasting capacity", &[Preflight, Start], EachNode(|c| c.round.lasting_room.hold(c.draft, c.ctx, c.node, c.moment))),
     Gate("capacity", &[Start], EachNode(|c| c.round.capacity(c.draft, c.ctx, c.node))),
 ]};
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::capacity::Capacity;
+use super::lasting_room::LastingRoom;
 use super::other_plans::OtherPlans;
 use super::predictions::RoomForecast;
 use super::replacements::Replacements;
@@ -34,6 +35,7 @@ pub struct Round<'a> {
     /// The first class with a node that later classes must not pass, and its hold.
     pub waiting_class: Option<(Class, Hold)>,
     pub capacity: Capacity<'a>,
+    pub lasting_room: LastingRoom<'a>,
     pub ranking: Option<Ranking<'a>>,
     /// How many bytes of the status the owners of moved pods take.
     pub owner_bytes: Option<usize>,
@@ -120,6 +122,7 @@ impl<'a> Round<'a> {
         if let Some(ranking) = &mut self.ranking {
             ranking.start(ctx, &node.name);
         }
+        self.lasting_room.take(draft, ctx, node);
         self.capacity.take(draft, ctx, node)
     }
 }

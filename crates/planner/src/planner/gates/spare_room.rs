@@ -7,7 +7,7 @@ use crate::planner::cache::known_capacity::Away;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::needs::claimant::Claimant;
-use crate::planner::pods::moving_pods::{is_replaced, leaving, nodes_return, on_their_way};
+use crate::planner::pods::moving_pods::{is_replaced, leaving, on_their_way};
 use crate::planner::stored::plan_state::NodeState;
 use crate::scheduler::{Loads, Shortage, Vacancies};
 
@@ -95,13 +95,24 @@ pub fn held<'c>(draft: &'c PlanDraft<'_>, ctx: &'c Context<'_>) -> impl Iterator
 
 fn away(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Away {
     let returns = |name: &&Text| {
-        nodes_return(&draft.plan.spec)
+        draft.plan.spec.nodes_return()
             && ctx.cluster.node(name).is_some_and(|node| Claimant { plan: draft.plan, node }.may_uncordon())
     };
     let returning: Vec<Text> = held(draft, ctx).filter(returns).cloned().collect();
     if returning.is_empty() {
         return Away::default();
     }
+    Away {
+        revision: ctx.cluster.room_revision(),
+        counts_risks: draft.plan.spec.awaits_capacity(),
+        nodes: ctx.taken.holders.keys().cloned().collect(),
+        returning,
+        pods: moving(draft, ctx),
+    }
+}
+
+/// Returns the pods that the drains in progress send to other nodes.
+pub fn moving(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Arc<Pod>> {
     let mut pods = Vec::new();
     for (name, holder) in &ctx.taken.holders {
         if draft.state.nodes.get(name).is_some_and(NodeState::is_in_progress) {
@@ -112,11 +123,5 @@ fn away(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Away {
         }
     }
     pods.extend(draft.state.moved.values().filter_map(|owner| on_their_way(ctx, owner)).flatten());
-    Away {
-        revision: ctx.cluster.room_revision(),
-        counts_risks: draft.plan.spec.awaits_capacity(),
-        nodes: ctx.taken.holders.keys().cloned().collect(),
-        returning,
-        pods,
-    }
+    pods
 }

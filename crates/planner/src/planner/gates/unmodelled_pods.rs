@@ -20,7 +20,7 @@ use crate::cluster::{Node, Pod, Text, Unmodelled};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::pods::moving_pods::{is_replaced, nodes_return, on_their_way, would_leave};
+use crate::planner::pods::moving_pods::{is_replaced, on_their_way, would_leave};
 use crate::planner::pods::stranded;
 use crate::planner::stored::keepers;
 use crate::planner::stored::plan_state::KnownPlan;
@@ -58,7 +58,7 @@ impl<'a> UnmodelledPods<'a> {
             ));
         }
         // It is no use to keep a node for a pod that the scheduler has refused there, or that would have to leave it for good.
-        let returns = nodes_return(&draft.plan.spec);
+        let returns = draft.plan.spec.nodes_return();
         let may_need_it =
             |pod: &Pod| returns && !pod.finds_no_node() && Reach::of(ctx.cluster, pod).is_open(node);
         if let Some(unknown) = others.iter().find(|(pod, _)| !own.is_empty() || may_need_it(pod)) {
@@ -152,7 +152,7 @@ impl<'a> Moves<'a> {
     fn of(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Self {
         let mut moves =
             Self::none(ctx, ctx.taken.holders.keys().cloned(), predictions::are_trusted(draft, ctx));
-        let with_return = ctx.plans.iter().filter(|known| nodes_return(&known.plan.spec));
+        let with_return = ctx.plans.iter().filter(|known| known.plan.spec.nodes_return());
         let with_return: HashSet<&String> =
             with_return.filter_map(|of| of.plan.metadata.uid.as_ref()).collect();
         for (name, holder) in &ctx.taken.holders {
@@ -216,7 +216,7 @@ impl<'a> Moves<'a> {
         for pod in pods {
             self.add(ctx, pod, true);
         }
-        if nodes_return(&draft.plan.spec) && !node.unschedulable {
+        if draft.plan.spec.nodes_return() && !node.unschedulable {
             self.returning.push(node.name.clone());
         }
     }

@@ -11,9 +11,10 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 
 use super::comparison::{Health, staying_pods, works_steadily};
-use crate::api::{Message, NewNodes, after};
+use crate::api::{Message, NewNodes, Reason, after};
 use crate::cluster::{NODE_POOL, Node, Pod, RestartPolicy};
 use crate::planner::context::Context;
+use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::draft::findings::NewNodeHealth;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::maintenance::record::Baseline;
@@ -101,7 +102,9 @@ pub fn find(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> (NewNodeHealth, Option<
         };
         let is_overdue = !ctx.waits_until(after(since.0, patience));
         if is_overdue {
-            found.reverted.extend(is_reverted.then(|| node.name.clone()));
+            found
+                .reverted
+                .extend((is_reverted && with_data(draft, ctx, node).is_none()).then(|| node.name.clone()));
             found.unhealthy.push(node.name.clone());
             stall.get_or_insert_with(|| describe(draft, ctx, node, &problem));
         }
@@ -200,6 +203,8 @@ fn describe(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, problem: &Mes
     };
     let fate = if machine.unready.is_some() {
         messages::not_initialized(machine)
+    } else if let Some(pod) = with_data(draft, ctx, node) {
+        messages::held_for_pod(&pod)
     } else if !frees_reverted_nodes(draft) {
         messages::replaced_after_pause()
     } else if let Some(refusal) = karpenter.refusal(node, machine.drifted_since) {
@@ -208,4 +213,15 @@ fn describe(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, problem: &Mes
         messages::may_be_replaced(None)
     };
     messages::stopped_by_reverted_node(&node.name, &fate)
+}
+
+/// Describes a pod whose data Karpenter would delete with the node.
+fn with_data(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Message> {
+    ctx.cluster.pods_on(&node.name).find_map(|pod| {
+        let judgement = ctx.explainer.judgement(pod, &draft.policy);
+        let has_data = judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::LocalData);
+        has_data.then(|| {
+            JudgedPod { pod: Arc::clone(pod), judgement, is_deleted_at_deadline: false }.describe(false)
+        })
+    })
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::words::{count, list};
 use crate::api::{Command, ImpactKind, Message, Problem, Reason, Remedy};
+use crate::cluster::Text;
 
 /// Why a workload has no Ready pod for a while. The certain causes come first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -117,11 +118,27 @@ pub fn pods_not_recreated(workloads: Vec<String>) -> Problem {
 
 pub fn data_left_behind(workloads: Vec<String>) -> Problem {
     let summary = format!(
-        "{} can start on another node, without the data in hostPath volumes",
+        "{} can start on another node, without the data in hostPath or local volumes",
         count(workloads.len(), "workload")
     );
-    let remedy = "if the data matter, tie each pod to its node, by a nodeSelector for kubernetes.io/hostname or by a local PersistentVolume";
+    let remedy = "if the data matters, do not let a rule or a flag evict these pods, or move the data to volumes that other nodes can use";
     impact(ImpactKind::DataLeftBehind, summary, workloads, [Remedy::other(remedy)])
+}
+
+/// Names each workload with the mount paths of its emptyDir volumes, if there are any.
+pub fn data_deleted(workloads: &BTreeMap<String, BTreeSet<Text>>, is_refused: bool) -> Option<Problem> {
+    let data = format!("the data in the emptyDir volumes of {}", count(workloads.len(), "workload"));
+    let summary = if is_refused {
+        format!("pods.emptyDir: Evict would delete {data}")
+    } else {
+        format!("{data} will be deleted")
+    };
+    let object = |(name, paths): (&String, &BTreeSet<Text>)| {
+        format!("{name} ({})", Vec::from_iter(paths.iter().cloned()).join(", "))
+    };
+    let remedy = "if the data matters, move it to a PersistentVolume";
+    let objects: Vec<String> = workloads.iter().map(object).collect();
+    (!objects.is_empty()).then(|| impact(ImpactKind::DataDeleted, summary, objects, [Remedy::other(remedy)]))
 }
 
 pub fn load_balancer_targets(services: Vec<String>) -> Problem {

@@ -63,6 +63,11 @@ pub fn prevented_by(pod: &Pod, cause: &Message) -> Message {
     compose!(", which pod {}/{} prevents: {}", pod.namespace, pod.name, cause)
 }
 
+/// The plan does not let Karpenter evict a pod.
+pub fn held_for_pod(pod: &Message) -> Message {
+    compose!("the plan keeps its hold on the node because of {}", pod)
+}
+
 /// Describes the budgets of a pod that a plan would evict, or leave on its node.
 pub fn as_karpenter_reads(budgets: &[&Pdb]) -> Message {
     let [budget] = budgets else {

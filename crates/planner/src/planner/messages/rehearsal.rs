@@ -3,7 +3,7 @@
 use super::problems::{budgets_of, these_nodes};
 use super::remedies;
 use crate::api::words::{count, list, plural};
-use crate::api::{Message, Problem, Reason, compose, names};
+use crate::api::{Message, Problem, Reason, RemedyKind, compose, names};
 use crate::cluster::Text;
 use crate::explain::Wait;
 
@@ -15,7 +15,10 @@ const MAX_ADVICE: usize = 600;
 pub fn would_stay(plan: &str, namespace: &str, workload: &str, wait: &Wait) -> Problem {
     let message = match wait.reason {
         Reason::BudgetNeverAllows => wait.message.clone(),
-        Reason::LocalData => compose!("{workload} has emptyDir data, which an eviction deletes"),
+        Reason::LocalData if wait.remedy_kind == RemedyKind::EditPlan => {
+            compose!("{workload} has emptyDir data, which an eviction deletes")
+        }
+        Reason::LocalData => compose!("{workload}: {}", wait.message),
         Reason::AwaitingReplacement => {
             compose!("{workload} has only one Ready pod, and its replacements fail")
         }

@@ -161,8 +161,8 @@ pub fn retry_node(plan: &DrainPlan) -> Remedy {
     )
 }
 
-/// Returns the way on after a run has failed for these reasons of pods.
-pub fn retry_run(plan: &DrainPlan, has_unstarted: bool, reasons: &[Reason]) -> Remedy {
+/// Returns the way on after a run has failed for these reasons of pods, each with its kind of remedy.
+pub fn retry_run(plan: &DrainPlan, has_unstarted: bool, reasons: &[(Reason, RemedyKind)]) -> Remedy {
     let mut command = retry(plan).and(has_unstarted.then_some("--unstarted"));
     let mut text = "when the cause is corrected, make a new plan for these nodes".to_owned();
     for (field, loss) in reasons.iter().copied().filter_map(field_that_evicts) {
@@ -324,10 +324,13 @@ pub fn end_preflight(plan: &str) -> Remedy {
 
 // --- pods ---
 
-/// Returns the field that allows the eviction of a pod, and what that costs.
-fn field_that_evicts(reason: Reason) -> Option<(&'static str, &'static str)> {
+/// Returns the field that allows the eviction of a pod with this reason and remedy, and what that costs. Data outside of emptyDir
+/// volumes has no such field.
+fn field_that_evicts((reason, remedy): (Reason, RemedyKind)) -> Option<(&'static str, &'static str)> {
     match reason {
-        Reason::LocalData => Some(("pods.emptyDir", "this deletes the data in emptyDir volumes")),
+        Reason::LocalData if remedy == RemedyKind::EditPlan => {
+            Some(("pods.emptyDir", "this deletes the data in emptyDir volumes"))
+        }
         Reason::Unmanaged => Some(("pods.unmanaged", "nothing replaces pods without a controller")),
         _ => None,
     }
@@ -343,7 +346,7 @@ pub fn for_pod(
     plan: Option<&str>,
 ) -> Remedy {
     let is_correctable = matches!(reason, Reason::BudgetNeverAllows | Reason::BudgetCountsNone);
-    match plan.zip(field_that_evicts(reason)) {
+    match plan.zip(field_that_evicts((reason, remedy.kind))) {
         Some((plan, (field, _))) => set(plan, &remedy.text, field, json!("Evict")),
         None if is_correctable && remedy.kind == RemedyKind::EditBudget => {
             // No name may become a flag.

@@ -1,6 +1,6 @@
 //! Sentences about pods that find no room.
 
-use crate::api::MovedOwner;
+use crate::api::{Message, MovedOwner, Remedy};
 use crate::cluster::{DEVICE_MARK, Pod, Unmodelled};
 use crate::scheduler::{Lack, Misfit, Scarce, Shortage};
 
@@ -16,7 +16,33 @@ pub fn no_room_for_surge(pod: &Pod) -> String {
 
 /// The cluster cannot spare one more node.
 pub fn awaiting_capacity(node: &str, Shortage { pod, lack }: &Shortage) -> String {
-    let (why, remedy) = match lack {
+    let (why, remedy) = cause(lack);
+    format!(
+        "waits for free capacity until a node in progress is back (pace.awaitCapacity). If {node} were drained now, pod {}/{} \
+         might find no node: {why}. To drain more nodes at once, add a node that the pod can use, or {remedy}",
+        pod.namespace, pod.name
+    )
+}
+
+/// The pods of a node that takes none again would find no other.
+pub fn no_room_for_good(Shortage { pod, lack }: &Shortage, is_deleted: bool) -> Message {
+    let (why, remedy) = cause(lack);
+    let fate = if is_deleted { "be deleted" } else { "stay cordoned" };
+    let text = format!(
+        "it would {fate} after its drain, and pod {}/{} might then find no node: {why}",
+        pod.namespace, pod.name
+    );
+    Message::from(text).with(
+        Remedy::other(format!(
+            "add a node that the pod can use, or {remedy}; if pods may be left without a node, set spec.pace.awaitCapacity: false"
+        ))
+        .or_edit_plan(),
+    )
+}
+
+/// Returns why a pod finds no node, and what helps beside a new one.
+fn cause(lack: &Lack) -> (String, &'static str) {
+    match lack {
         Lack::Resource(scarce) => (amounts(scarce), "lower the requests"),
         Lack::Node(misfit) => {
             let (why, remedy) = match misfit {
@@ -36,12 +62,7 @@ pub fn awaiting_capacity(node: &str, Shortage { pod, lack }: &Shortage) -> Strin
             };
             (why.to_owned(), remedy)
         }
-    };
-    format!(
-        "waits for free capacity until a node in progress is back (pace.awaitCapacity). If {node} were drained now, pod {}/{} \
-         might find no node: {why}. To drain more nodes at once, add a node that the pod can use, or {remedy}",
-        pod.namespace, pod.name
-    )
+    }
 }
 
 fn amounts(Scarce { resource, size, free, arriving }: &Scarce) -> String {

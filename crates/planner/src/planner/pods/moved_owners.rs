@@ -114,6 +114,7 @@ pub fn status_allows_eviction(draft: &PlanDraft<'_>, judged: &JudgedPod) -> bool
 pub fn owner_to_list<'j>(spec: &DrainPlanSpec, judged: &'j JudgedPod) -> Option<&'j OwnerRef> {
     let is_awaited = spec.awaits_replacements()
         || spec.awaits_capacity()
+        || (!spec.nodes_return() && !spec.may_strand_pods())
         || spec.awaits_node_pods()
         || judged.judgement.has_budget;
     judged.judgement.owner.as_ref().filter(|_| is_awaited)

@@ -3,32 +3,24 @@
 use std::sync::Arc;
 
 use super::{judge, moved_owners};
-use crate::api::{DrainPlanSpec, MovedOwner, Then};
+use crate::api::MovedOwner;
 use crate::cluster::{Cluster, Node, Pod};
 use crate::explain::Treatment;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::stored::claims::Claim;
-use crate::planner::stored::keepers;
 
 /// How many missing pods of one owner are counted.
 const MAX_STAND_INS: usize = 1000;
 const CORDON_TAINT: &str = "node.kubernetes.io/unschedulable";
 
-/// Whether the nodes of a plan take pods again.
-pub fn nodes_return(spec: &DrainPlanSpec) -> bool {
-    spec.then() == Some(Then::Uncordon) && !spec.expects_new_nodes()
-}
-
 /// Returns all nodes as a later run will find them: without the cordons of the drains in progress.
 pub fn nodes_afterwards(cluster: &Cluster) -> Vec<Arc<Node>> {
     let mut nodes = Vec::new();
     for node in cluster.nodes() {
-        let is_borrowed = Claim::on(node).is_some() && !keepers::exist(node);
         // Kubernetes removes the taint a moment after the uncordon.
         let was_cordoned = !node.unschedulable && node.taints.iter().any(|taint| &*taint.key == CORDON_TAINT);
-        if is_borrowed || was_cordoned {
+        if node.is_borrowed() || was_cordoned {
             nodes.push(Arc::new(node.back_in_service()));
         } else {
             nodes.push(Arc::clone(node));

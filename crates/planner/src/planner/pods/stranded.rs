@@ -22,7 +22,7 @@ use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::stored::plan_state::NodeState;
-use crate::scheduler::{is_tied_to, without_node_among, without_other_node};
+use crate::scheduler::{is_tied_to, may_get_new_node, without_node_among, without_other_node};
 
 /// In larger clusters the search for room would delay decisions. Only tied pods count there.
 pub const MAX_NODES: usize = 500;
@@ -164,12 +164,12 @@ pub fn check(
     node: &Node,
     pods: &mut EvictablePods,
 ) -> Option<String> {
-    if ctx.cluster.may_get_node_like(node) {
-        return None;
-    }
     let crowded = crowded(draft, ctx, node, pods);
-    let left = without_room(draft, ctx, node, pods, &crowded);
-    let surged = pods.surged().find(|judged| !search_room(draft, ctx, node, &[&judged.pod]).is_empty());
+    let mut left = without_room(draft, ctx, node, pods, &crowded);
+    left.retain(|pod| !may_get_new_node(ctx.cluster, pod));
+    let surged = pods.surged().find(|JudgedPod { pod, .. }| {
+        !may_get_new_node(ctx.cluster, pod) && !search_room(draft, ctx, node, &[pod]).is_empty()
+    });
     let mut first = surged.map(|judged| messages::no_room_for_surge(&judged.pod));
     for crowded in &crowded {
         let Some(stranded) = crowded.stranded(|pod| left.iter().any(|other| other.uid == pod.uid)) else {

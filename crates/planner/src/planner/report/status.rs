@@ -529,7 +529,7 @@ fn list_waiting(
         // Most pods of a cluster may have an emptyDir, and one change of the plan frees them all.
         let mut seen = false;
         waiting.retain(|(_, _, wait, _)| {
-            wait.reason != Reason::LocalData || !std::mem::replace(&mut seen, true)
+            wait.reason != Reason::LocalData || wait.is_for_own_data() || !std::mem::replace(&mut seen, true)
         });
     }
     let listed = waiting.len().min(MAX_WAITING_OF_NODE).min(*space);

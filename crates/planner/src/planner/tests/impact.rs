@@ -219,7 +219,8 @@ fn data_in_a_host_path_are_named_unless_the_pod_returns_to_them() {
         world.cluster.volumes.add(crate::cluster::PersistentVolume { is_host_path: true, ..volume });
     };
     for add_data in [inline as fn(&mut World), claimed] {
-        let mut world = weekly(&json!({})).service("db", &["a"], None);
+        let mut world =
+            weekly(&json!({"pods": {"rules": [{"action": "Evict"}]}})).service("db", &["a"], None);
         add_data(&mut world);
         world.after(10);
         assert!(

@@ -473,3 +473,42 @@ fn no_node_stores_a_replacement() {
         );
     }
 }
+
+#[test]
+fn a_node_with_host_data_keeps_its_hold_until_a_rule_gives_the_data_up() {
+    for (pods, in_progress) in [(json!({}), "b"), (json!({"rules": [{"action": "Evict"}]}), "a")] {
+        let mut world = pool(&json!({"pods": pods})).service("db", &["a"], None);
+        world.set_pod("db-0", |pod| {
+            pod.local_volumes = [LocalVolume::named("data", LocalKind::HostPath)].into()
+        });
+        world.tie("db-0");
+        world.run(None);
+        assert_eq!(
+            (world.in_progress(), world.held().contains(&"a")),
+            (vec![in_progress], in_progress == "b")
+        );
+    }
+}
+
+#[test]
+fn a_node_keeps_its_hold_until_its_job_without_a_retry_has_ended() {
+    let mut world = pool(&json!({}));
+    world.cluster.apply_job(super::losses::job(Some(0)));
+    world.cluster.apply_pod(super::running_jobs::backup());
+    world.run(None);
+    assert_eq!((world.in_progress(), world.held()), (vec!["a"], NODES.to_vec()));
+    assert!(world.said_of("a").contains("Job backup has no retry left"), "{}", world.said_of("a"));
+    world.set_pod("backup-0", |pod| (pod.phase, pod.ready) = (PodPhase::Succeeded, false));
+    world.run(None);
+    assert_eq!(world.held(), ["b", "c"]);
+}
+
+#[test]
+fn a_broken_new_node_with_host_data_keeps_its_hold_after_a_revert() {
+    let mut world = with_bad_image(pool(&json!({}))).service("db", &["new"], None);
+    world.set_pod("db-0", |pod| pod.local_volumes = [LocalVolume::named("data", LocalKind::HostPath)].into());
+    world.drift(&["new"]);
+    world.after(600);
+    assert_eq!(world.held(), ["new"]);
+    assert!(world.errors().contains("hostPath volume data"), "{}", world.errors());
+}

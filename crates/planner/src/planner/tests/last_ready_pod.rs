@@ -1,4 +1,4 @@
-//! With `OneAtATime`, the last Ready pod of a workload stays while a replacement has failed.
+//! The last Ready pod of a workload stays while a replacement has failed.
 
 use super::rehearsal::weekly;
 use super::*;
@@ -66,12 +66,6 @@ fn a_replacement_between_two_crashes_does_not_count_as_ready() {
 fn it_leaves_when_the_replacement_works_or_only_needs_time_or_a_node() {
     let ready = |_: &World| pod("web-new", "web", Some("b"));
     let slow = |world: &World| replacement(world, None);
-    let pending = |world: &World| Pod {
-        node: None,
-        phase: PodPhase::Pending,
-        unschedulable: Some("0/2 nodes are available".into()),
-        ..replacement(world, None)
-    };
     for new in [ready, slow, pending] {
         let mut world = half_drained();
         world.cluster.apply_pod(new(&world));
@@ -80,30 +74,44 @@ fn it_leaves_when_the_replacement_works_or_only_needs_time_or_a_node() {
     }
 }
 
+fn pending(world: &World) -> Pod {
+    let unschedulable = Some("0/2 nodes are available".into());
+    Pod { node: None, phase: PodPhase::Pending, unschedulable, ..replacement(world, None) }
+}
+
+fn says_no_node_fits(world: &World) -> bool {
+    world.node_status("p", "a").waiting.iter().any(|pod| pod.message.contains("fits no node"))
+}
+
 #[test]
-fn a_replacement_that_fits_no_node_has_failed_unless_an_autoscaler_may_add_one() {
-    let disk = Requirement { key: "disk".into(), operator: Operator::Exists, values: Vec::new() };
-    let by_label = Placement { labels: Selector { requirements: vec![disk] }, ..Placement::default() };
+fn a_replacement_that_fits_no_node_has_failed_unless_an_autoscaler_still_has_time() {
     let by_size = Placement { requests: Resources::new([("cpu".into(), 64_000)]), ..Placement::default() };
-    for placement in [by_label, by_size].map(Arc::new) {
-        for has_autoscaler in [false, true] {
-            let mut world = half_drained();
-            if has_autoscaler {
-                world.add_label("a", "karpenter.sh/nodepool", "default");
-            }
-            let unschedulable = Some("0/2 nodes are available".into());
-            let new =
-                Pod { node: None, phase: PodPhase::Pending, unschedulable, ..replacement(&world, None) };
-            world.cluster.apply_pod(Pod { placement: Some(Arc::clone(&placement)), ..new });
-            world.after(600);
-            assert_eq!(world.evicted.len(), 1 + usize::from(has_autoscaler));
-            let waiting = &world.node_status("p", "a").waiting;
-            assert_eq!(
-                waiting.iter().any(|pod| pod.message.contains("fits no node")),
-                !has_autoscaler,
-                "{waiting:?}"
-            );
+    for has_autoscaler in [false, true] {
+        let mut world = half_drained();
+        if has_autoscaler {
+            world.add_label("a", "karpenter.sh/nodepool", "default");
         }
+        world.cluster.apply_pod(Pod { placement: Some(Arc::new(by_size.clone())), ..pending(&world) });
+        world.after(60);
+        assert_eq!(says_no_node_fits(&world), !has_autoscaler);
+        world.after(600);
+        assert!(says_no_node_fits(&world) && world.evicted.len() == 1);
+    }
+}
+
+#[test]
+fn it_counts_on_no_node_that_stays_cordoned() {
+    let keeps = json!({"afterDrain": {"then": "KeepCordoned"}});
+    let accepts = json!({"afterDrain": {"then": "KeepCordoned"}, "pace": {"awaitCapacity": false}});
+    for (changes, is_by_person, evictions) in [(keeps, false, 1), (json!({}), true, 1), (accepts, false, 2)] {
+        let mut spec = over(&["a"], &changes);
+        spec["timeouts"]["node"] = json!("30m");
+        let mut world = World::new().node("a").node("b").service("web", &["a", "a"], None).plan("p", &spec);
+        world.set_node("a", |node| (node.unschedulable, node.cordon.foreign) = (is_by_person, is_by_person));
+        world.run(None);
+        world.cluster.apply_pod(pending(&world));
+        world.after(600);
+        assert_eq!(world.evicted.len(), evictions, "{changes}");
     }
 }
 

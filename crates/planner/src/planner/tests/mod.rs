@@ -32,6 +32,7 @@ mod karpenter;
 mod last_pods;
 mod last_ready_pod;
 mod load_balancers;
+mod losses;
 mod lost_capacity;
 mod machines;
 mod maintenance;

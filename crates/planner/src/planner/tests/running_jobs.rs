@@ -5,7 +5,7 @@ use super::*;
 use crate::cluster::{Protection, RestartPolicy, Running};
 
 /// Returns `spec.pods` of the chart's plan.
-fn pods_of_chart() -> Value {
+pub fn pods_of_chart() -> Value {
     let text = include_str!("../../../../../charts/drainplan/reboot-plan.yaml");
     let json = crate::cluster::yaml_documents(text).next().unwrap().unwrap();
     serde_json::from_str::<Value>(&json).unwrap()["pods"].clone()

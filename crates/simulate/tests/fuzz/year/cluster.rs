@@ -89,8 +89,8 @@ pub fn job(work: Work, comes_back: bool) -> MaintenanceSetup {
 /// Draws the standing plans of a team: at least one for reboots.
 pub fn plans(chance: &mut Chance) -> Vec<DrainPlan> {
     let mut plans = match chance.number(0, 9) {
-        0 => vec![sample("nightly-reboots"), of_chart(chance)],
-        1..5 => vec![sample("nightly-reboots")],
+        0 => vec![sample("weekly-reboots"), of_chart(chance)],
+        1..5 => vec![sample("weekly-reboots")],
         _ => vec![of_chart(chance)],
     };
     for file in ["failing-disk", "jobs/kernel-deadlock", "jobs/kubelet-version"] {

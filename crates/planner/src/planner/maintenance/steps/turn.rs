@@ -44,7 +44,12 @@ pub fn step(
         return Next::Done(Some(messages::REPLACED.into()));
     };
     let pods = step.pods.insert(judge::pods_of(node, ctx, draft));
-    let cause = awaited(ctx, node, pods, step.state.started_at);
+    let spared = pods.waiting().find(|judged| judged.must_be_spared()).filter(|_| !node.has_removal_taint());
+    let is_held = spared.is_some();
+    let cause = match spared {
+        Some(judged) => messages::held_for_pod(&judged.describe(false)),
+        None => awaited(ctx, node, pods, step.state.started_at),
+    };
     let overdue = || messages::not_replaced_in_time(&draft.plan.spec.node_timeout(), &cause);
     let stage =
         if state == MaintenanceState::Leaving { NodeStage::Replacing } else { NodeStage::AwaitingKarpenter };
@@ -54,7 +59,7 @@ pub fn step(
         // The hold aborts nothing, but prevents Karpenter's next attempt.
         _ if ctx.now >= deadline => Next::Stay(Wait::new(stage, NodeReason::TimedOut, overdue())),
         _ => {
-            step.is_offered = !is_interrupted;
+            step.is_offered = !is_interrupted && !is_held;
             Next::Stay(Wait::new(stage, NodeReason::AwaitingKarpenter, cause))
         }
     }

@@ -4,13 +4,13 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::api::{DrainPlanSpec, NodeSignal, Outlook, PodPolicy, Reason};
+use crate::api::{DrainPlanSpec, Eviction, NodeSignal, Outlook, PodPolicy, Reason};
 use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy};
-use crate::explain::{Explainer, Treatment, completion_limit};
+use crate::explain::{Explainer, Treatment, completion_limit, data_left_behind, kept_data};
 use crate::planner::decision::input::Settings;
-use crate::planner::pods::moving_pods::{nodes_afterwards, nodes_return};
+use crate::planner::pods::moving_pods::nodes_afterwards;
 use crate::planner::pods::stranded::{MAX_NODES, spare_pods};
-use crate::scheduler::{Reach, is_tied_to, preempted_among, without_node_among};
+use crate::scheduler::{Reach, is_tied_to, may_get_new_node, preempted_among, without_node_among};
 
 /// The drain of one node.
 pub struct Drain<'a, 'e> {
@@ -64,7 +64,7 @@ impl Drain<'_, '_> {
     /// Whether no selected node takes pods after the run, and no new machine takes its place. A plan with signals takes only a few of
     /// the nodes that it selects.
     pub fn retires_all_nodes(&self) -> bool {
-        !nodes_return(self.spec) && !self.spec.expects_new_nodes() && self.spec.nodes.when.is_empty()
+        !self.spec.nodes_return() && !self.spec.expects_new_nodes() && self.spec.nodes.when.is_empty()
     }
 
     /// Whether the replacement of a pod may run beside another replica.
@@ -87,18 +87,28 @@ impl Drain<'_, '_> {
             && self.cluster.nodes().any(|node| node.name != self.node.name && reach.selects(node))
     }
 
-    /// Whether a pod writes to a directory of its node, and its replacement can start on another one.
+    /// Whether the plan may evict a pod at all. The pod may still wait for its turn, or for its budget.
+    pub fn may_evict(&self, pod: &Pod) -> bool {
+        self.explainer.treatment(pod, &self.policy) == Treatment::Evict
+    }
+
+    /// Whether a pod is evicted, although its replacement may not get the data that it keeps on the node.
     pub fn leaves_data_behind(&self, pod: &Pod) -> bool {
-        let mut volumes = pod.lasting_claims().filter_map(|claim| self.cluster.volumes.of_claim(&claim));
-        if pod.host_paths().next().is_none() && !volumes.any(|volume| volume.is_host_path) {
+        !data_left_behind(self.cluster, pod, self.policy.deletes_nodes).is_empty() && self.may_evict(pod)
+    }
+
+    /// Whether the emptyDir volumes of a pod are deleted, or would be if the plan allowed that.
+    pub fn concerns_empty_dirs(&self, pod: &Pod) -> bool {
+        if !pod.has_empty_dir() {
             return false;
         }
-        let reach = Reach::of(self.cluster, pod);
-        pod.restart_policy == RestartPolicy::Always
-            && pod.owner.is_some()
-            && !pod.is_pinned()
-            && self.explainer.treatment(pod, &self.policy) == Treatment::Evict
-            && self.cluster.nodes().any(|node| node.name != self.node.name && reach.selects(node))
+        let allowing = match self.policy.empty_dir() {
+            Eviction::Refuse => &PodPolicy { empty_dir: Some(Eviction::Evict), ..self.policy.clone() },
+            Eviction::Evict | Eviction::IfMarkedSafe => &self.policy,
+        };
+        self.explainer.treatment(pod, allowing) == Treatment::Evict
+            || (completion_limit(self.cluster, pod, allowing).is_some()
+                && kept_data(self.cluster, pod, allowing).is_empty())
     }
 
     /// Whether a pod that runs to completion is likely to be stopped before its end. One that has outlasted the wait of its rule is.
@@ -129,7 +139,7 @@ impl Drain<'_, '_> {
         let moves = |pod: &&Pod| {
             pod.restart_policy == RestartPolicy::Always
                 && !is_tied_to(self.cluster, pod, self.node)
-                && self.explainer.treatment(pod, &self.policy) == Treatment::Evict
+                && self.may_evict(pod)
         };
         let mut pods: Vec<&Pod> = self.running_pods().filter(moves).collect();
         pods.sort_by_key(|pod| {
@@ -138,7 +148,7 @@ impl Drain<'_, '_> {
         pods
     }
 
-    /// Returns the budgets that have more pods without room than they can spare.
+    /// Returns the budgets that have more pods without room than they can spare, even beside an autoscaler.
     pub fn stranded_budgets(&self) -> Vec<String> {
         let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<&Pod>)> = BTreeMap::new();
         for pod in self.running_pods().filter(|pod| pod.ready && self.evicts(pod)) {
@@ -149,7 +159,10 @@ impl Drain<'_, '_> {
         }
         by_budget.retain(|_, (budget, pods)| {
             let spare = spare_pods(self.explainer, budget);
-            0 < spare && spare < pods.len() && spare < self.without_room(pods).len()
+            let is_stranded = |pod: &&Pod| !may_get_new_node(self.cluster, pod);
+            0 < spare
+                && spare < pods.len()
+                && spare < self.without_room(pods).into_iter().filter(is_stranded).count()
         });
         by_budget.keys().map(|key| format!("{}/{}", key.namespace, key.name)).collect()
     }

@@ -6,7 +6,7 @@ mod outage;
 use jiff::Timestamp;
 
 use self::drain::Drain;
-use crate::api::{DrainPlanSpec, PlanWarning, Problem, WaitFor};
+use crate::api::{DrainPlanSpec, Eviction, PlanWarning, Problem, WaitFor};
 use crate::cluster::{Cluster, Node, Pod, RestartPolicy, System};
 use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
@@ -15,6 +15,7 @@ use crate::planner::draft::foreseen::Impact;
 use crate::planner::messages::impact::drain_lacks_room;
 use crate::planner::needs::selection::matcher;
 use crate::planner::stored::marks::NO_LOAD_BALANCERS;
+use crate::scheduler::may_get_new_node;
 
 /// Returns one line for each kind of impact that the drain of these nodes would have.
 pub fn of_nodes<'n>(
@@ -61,7 +62,7 @@ pub fn without_room(
     for node in spec.nodes.names.iter().filter_map(|name| cluster.node(name)) {
         let drain =
             Drain { cluster, explainer, spec, settings, policy: spec.pod_policy(), node, is_selected };
-        if drain.policy.deletes_pods || cluster.may_get_node_like(node) {
+        if drain.policy.deletes_pods {
             continue;
         }
         let budgets = drain.stranded_budgets();
@@ -83,6 +84,7 @@ pub fn of_node(
     let is_selected = &matcher(&spec.nodes);
     let drain = Drain { cluster, explainer, spec, settings, policy: spec.pod_policy(), node, is_selected };
     let mut impact = Impact::default();
+    impact.keeps_empty_dirs = drain.policy.empty_dir() == Eviction::Refuse;
     for pod in drain.running_pods() {
         impact.unchecked_systems.extend(unchecked_system(spec, pod));
         if is_under_check(cluster, spec, pod) && drain.may_meet_sibling(pod) {
@@ -94,6 +96,12 @@ pub fn of_node(
         if drain.leaves_data_behind(pod) {
             impact.leaving_data.insert(workload_name(cluster, pod));
         }
+        if drain.concerns_empty_dirs(pod) && !is_hook_of_chart(pod) {
+            let paths = pod
+                .empty_dirs()
+                .map(|volume| if volume.path.is_empty() { &volume.name } else { &volume.path });
+            impact.deleted_data.entry(workload_name(cluster, pod)).or_default().extend(paths.cloned());
+        }
         if pod.restart_policy != RestartPolicy::Always {
             if has_own_work(pod) && drain.cuts_off(pod) {
                 impact.lost_work.insert(workload_name(cluster, pod));
@@ -103,14 +111,10 @@ pub fn of_node(
         }
     }
     impact.preempted = drain.preempted().iter().map(|pod| workload_name(cluster, pod)).collect();
-    let may_grow = cluster.may_get_node_like(node);
-    if may_grow || drain.policy.one_at_a_time().is_some() {
-        let left_over = drain.left_over();
-        impact.lacks_room = left_over.iter().any(|pod| drain.could_go_elsewhere(pod));
-        if may_grow {
-            impact.awaiting_new_nodes = left_over.iter().map(|pod| workload_name(cluster, pod)).collect();
-        }
-    }
+    let left_over = drain.left_over();
+    impact.lacks_room = left_over.iter().any(|pod| drain.could_go_elsewhere(pod));
+    let helped = left_over.iter().filter(|pod| may_get_new_node(cluster, pod));
+    impact.awaiting_new_nodes = helped.map(|pod| workload_name(cluster, pod)).collect();
     if spec.wait_for() == WaitFor::Reboot
         && spec.leave_load_balancers().is_none()
         && NO_LOAD_BALANCERS.on(node).is_none()

@@ -135,7 +135,8 @@ pub fn add_of_run(
     let nodes =
         unexplained(status, all).filter(|node| !draft.is_between_runs() || still_fails(draft, ctx, node));
     let mut failed = by_cause(draft.plan, has_ended, nodes);
-    let reasons: Vec<Reason> = failed.iter().filter_map(Problem::pod_reason).collect();
+    let cause = |problem: &Problem| Some((problem.pod_reason()?, problem.message.remedies.first()?.kind));
+    let reasons: Vec<_> = failed.iter().filter_map(cause).collect();
     if has_ended && failed.is_empty() && !all.iter().any(|it| it.is_error() && !it.nodes.is_empty()) {
         failed.push(of_early_end(draft));
     }

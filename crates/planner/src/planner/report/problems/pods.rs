@@ -15,8 +15,8 @@ use crate::planner::messages::{self, remedies};
 /// How many waits are listed that end by themselves.
 const MAX_HARMLESS: usize = 5;
 
-/// The reason, whether waiting helps, and the namespace with its budgets if they are the cause.
-type Cause<'a> = (Reason, bool, Option<(&'a Text, &'a [Text])>);
+/// The reason, whether waiting helps, the namespace with its budgets if they are the cause, and the workload if it needs a remedy of its own.
+type Cause<'a> = (Reason, bool, Option<(&'a Text, &'a [Text])>, Option<(&'a Text, &'a Text)>);
 
 /// The pods that share a cause, and the worst of them.
 struct Group<'a> {
@@ -59,7 +59,9 @@ fn by_cause<'d>(draft: &'d PlanDraft<'_>) -> HashMap<Cause<'d>, Group<'d>> {
             }
             let pod = &*judged.pod;
             let budgets = wait.reason.is_about_budgets().then_some((&pod.namespace, wait.budgets.as_slice()));
-            let group = groups.entry((wait.reason, will_clear, budgets)).or_insert(Group {
+            let owner = judged.judgement.owner.as_ref().map_or(&pod.name, |owner| &owner.name);
+            let workload = wait.is_for_own_data().then_some((&pod.namespace, owner));
+            let group = groups.entry((wait.reason, will_clear, budgets, workload)).or_insert(Group {
                 pod,
                 wait,
                 pods: 0,

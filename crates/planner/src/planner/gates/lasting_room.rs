@@ -1,0 +1,110 @@
+//! A node that takes no pods again starts only if its pods fit on the other nodes, or on one that an autoscaler adds.
+//!
+//! Say a plan keeps `a`, `b` and `c` cordoned. The pods of `a` and `b` move to `c`, and `c` waits until somebody uncordons or adds a node.
+
+use std::collections::BTreeMap;
+
+use super::spare_room;
+use crate::api::{Message, NodeReason, NodeSignal};
+use crate::cluster::{Node, Text};
+use crate::planner::context::Context;
+use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::messages;
+use crate::planner::needs::claimant::Claimant;
+use crate::planner::needs::selection::fault_on;
+use crate::planner::pods::moving_pods::would_leave;
+use crate::planner::pods::stranded::MAX_NODES;
+use crate::scheduler::Vacancies;
+
+/// The gate for one plan in one decision. The room is counted when the first node asks for it.
+#[derive(Default)]
+pub struct LastingRoom<'a>(Option<Vacancies<'a>>);
+
+impl<'a> LastingRoom<'a> {
+    /// Holds a node whose pods would be left without one.
+    pub fn hold(
+        &mut self,
+        draft: &PlanDraft<'_>,
+        ctx: &Context<'a>,
+        node: &Node,
+        moment: Moment,
+    ) -> Option<Hold> {
+        if moment == Moment::Preflight {
+            return foresee(draft, ctx, node);
+        }
+        let message = self.refusal(draft, ctx, node)?;
+        Some(Hold {
+            is_upcoming: false,
+            ..Hold::new(NodeReason::AwaitingCapacity, Scope::Node, ends(draft, ctx), message)
+        })
+    }
+
+    /// Gives room to the pods of a node that is about to be started.
+    pub fn take(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) {
+        // Otherwise the first count finds this node among those in progress.
+        if let Some(vacancies) = &mut self.0 {
+            vacancies.take(node, &would_leave(draft, ctx, node));
+        }
+    }
+
+    fn refusal(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<Message> {
+        if !applies_to(draft, ctx, node) {
+            return None;
+        }
+        let vacancies = self.0.get_or_insert_with(|| {
+            let away = ctx.taken.holders.keys().cloned().collect();
+            let loads = &mut ctx.cache.known_capacity.borrow_mut().loads;
+            Vacancies::new(ctx.cluster, loads, &away, &[node], &spare_room::moving(draft, ctx))
+        });
+        let shortage = vacancies.stranded(node, &would_leave(draft, ctx, node))?;
+        Some(messages::no_room_for_good(&shortage, draft.plan.spec.expects_new_nodes()))
+    }
+}
+
+/// Holds a node in a preflight if the run would hold it, after the nodes before it have sent their pods to the others.
+fn foresee(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    let when = &draft.plan.spec.nodes.when;
+    if !applies_to(draft, ctx, node) || (!when.is_empty() && when.iter().all(NodeSignal::is_fault)) {
+        return None;
+    }
+    // A plan with signals takes only a few of the nodes that it selects.
+    let message = if when.is_empty() && draft.pending_count() <= MAX_NODES {
+        draft.findings.without_room.get_or_init(|| refusals_of_run(draft, ctx)).get(&node.name).cloned()
+    } else {
+        LastingRoom::default().refusal(draft, ctx, node)
+    }?;
+    Some(Hold::new(NodeReason::Blocked, Scope::Unavailable, ends(draft, ctx), message))
+}
+
+fn refusals_of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeMap<Text, Message> {
+    let mut room = LastingRoom::default();
+    let mut refusals = BTreeMap::new();
+    let nodes = draft.pending_nodes().filter_map(|name| ctx.cluster.node(name));
+    for node in nodes.filter(|node| applies_to(draft, ctx, node)) {
+        match room.refusal(draft, ctx, node) {
+            Some(message) => drop(refusals.insert(node.name.clone(), message)),
+            // The run expects a new node in the place of a deleted one.
+            None if draft.plan.spec.expects_new_nodes() => {}
+            None => room.take(draft, ctx, node),
+        }
+    }
+    refusals
+}
+
+/// Whether the node stays cordoned or is deleted. The pods of a node with a fault are no better off where they are.
+fn applies_to(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    let spec = &draft.plan.spec;
+    let returns = spec.nodes_return() && Claimant { plan: draft.plan, node }.may_uncordon();
+    !returns && ctx.mode.protects_cluster && !spec.may_strand_pods() && fault_on(spec, node).is_none()
+}
+
+fn ends(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Ends {
+    if ctx.will_release_any() {
+        Ends::ByItself
+    } else if draft.plan.spec.expects_new_nodes() {
+        Ends::Uncertain
+    } else {
+        Ends::ByChange
+    }
+}
