@@ -52,6 +52,22 @@ fn no_code_block_is_empty() {
     assert!(blocks > 20, "only {blocks} code blocks");
 }
 
+/// The suite `losses` of the simulation runs the plans of `manifests/`.
+#[test]
+fn no_manifest_of_the_manual_deletes_data() {
+    let values = [
+        include_str!("../manifests/argocd/drainplan.yaml"),
+        include_str!("../manifests/flux/drainplan/release.yaml"),
+    ];
+    let pages = pages();
+    let blocks = pages.values().flat_map(|page| page.split("```").skip(1).step_by(2));
+    for line in blocks.chain(values).flat_map(str::lines) {
+        let setting = line.split('#').next().unwrap();
+        let is_message = setting.contains("pods.emptyDir: Evict");
+        assert!(!setting.contains("emptyDir: Evict") || is_message, "{line}");
+    }
+}
+
 /// The anchor that GitHub gives a heading.
 fn anchor(heading: &str) -> String {
     let kept = heading.trim().to_lowercase().replace(' ', "-");

@@ -19,7 +19,7 @@ fn run(command: &str) -> (i32, String) {
 }
 
 #[track_caller]
-fn says(command: &str, code: i32, texts: &[&str]) -> String {
+pub fn says(command: &str, code: i32, texts: &[&str]) -> String {
     let (exit, printed) = run(command);
     assert!(exit == code && texts.iter().all(|text| printed.contains(text)), "exit {exit}: {printed}");
     printed

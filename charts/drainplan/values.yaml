@@ -204,7 +204,7 @@ reboot:
     awaitJobs: true
     # Fields of the plan's spec. They override the chart's defaults. See docs/reference/chart.md#the-plan-for-reboots.
     # Without windows, nodes are rebooted at any time. Example:
-    # `{windows: [{schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}], pods: {emptyDir: Evict}}`.
+    # `{windows: [{schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}]}`.
     # If pace.maxConcurrentNodes is above 1 or is a percentage, the chart also sets pace.order: Fastest.
     # The chart does not do that if you set pace.order or nodes.names yourself.
     spec: {}

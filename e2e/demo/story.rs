@@ -11,8 +11,8 @@ use super::held::{HELD, Held, Load};
 use super::screen::tell;
 
 /// The plan, which is one of the samples.
-pub const SAMPLE: &str = "manifests/samples/rehearsal.yaml";
-pub const PLAN: &str = "rehearsal";
+pub const SAMPLE: &str = "manifests/samples/drain-each-node.yaml";
+pub const PLAN: &str = "drain-each-node";
 /// The nodes with pods of the shop, and the number of pods on each.
 pub const WITH_SHOP: [&str; 4] = ["worker-1", "worker-4", "worker-8", "worker-9"];
 pub const ON_EACH: u32 = 2;

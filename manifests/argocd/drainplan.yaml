@@ -33,4 +33,4 @@ spec:
             spec:
               windows:
               - {schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}   # drains start from 22:00 to 06:00
-              pods: {emptyDir: Evict}    # deletes the data in emptyDir volumes
+              # pods: {emptyDir: Evict}  # deletes the data that kubectl drainplan forecast drainplan-reboot --all lists

@@ -25,8 +25,8 @@ spec:
     selector:
       matchLabels:
         kubernetes.io/os: linux
-  pods:
-    emptyDir: Evict   # the operator and each instance keep scratch files in emptyDir volumes
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+  # pods: {emptyDir: Evict}
   afterDrain:
     then: Uncordon
   checks:

@@ -27,10 +27,8 @@ spec:
     selector:
       matchLabels:
         kubernetes.io/os: linux
-  pods:
-    # Rook's operator and Ceph's managers have emptyDir volumes.
-    # In a real plan, Evict deletes the data in the emptyDir volumes of all evicted pods.
-    emptyDir: Evict
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+  # pods: {emptyDir: Evict}
   afterDrain:
     then: Uncordon
   checks:

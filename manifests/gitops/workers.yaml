@@ -9,10 +9,7 @@ spec:
   - {schedule: "0 22 * * SAT", duration: 6h, timeZone: Europe/Berlin}
   # One node may fail to drain. A second failed node ends the plan.
   maxFailedNodes: 1
-  pods:
-    # Evict deletes the data in emptyDir volumes. docs/reference/blocked-pods.md says how to protect a pod whose data matters.
-    emptyDir: Evict
-    # Replicas without a PDB leave one after the other.
-    unbudgeted: OneAtATime
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+  # pods: {emptyDir: Evict}
   timeouts: {node: 30m}
   afterDrain: {then: Uncordon}

@@ -24,10 +24,8 @@ spec:
   # One node may fail to drain. A second failed node ends the current run.
   maxFailedNodes: 1
   pods:
-    # Evict deletes the data in emptyDir volumes. With Refuse, the default, a pod with an emptyDir volume would block its node.
-    emptyDir: Evict
-    # Replicas without a PDB leave one after the other.
-    unbudgeted: OneAtATime
+    # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+    # emptyDir: Evict
     # If one pod can never be evicted, the plan still evicts the other pods. The node then stays cordoned, and the plan
     # tries the last pod again every hour.
     whenBlocked: EvictOthers

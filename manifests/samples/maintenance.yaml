@@ -16,11 +16,8 @@ spec:
         pool: workers
   # One node may fail to drain. A second failed node ends the plan. A failed maintenance always stops the plan.
   maxFailedNodes: 1
-  pods:
-    # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
-    emptyDir: Refuse
-    # Replicas without a PDB leave one after the other.
-    unbudgeted: OneAtATime
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+  # pods: {emptyDir: Evict}
   timeouts:
     node: 15m
     maintenance: 2h

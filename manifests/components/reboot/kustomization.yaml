@@ -1,5 +1,5 @@
 # Reboots nodes that need it, as kured does. Nothing happens without a DrainPlan that waits for a reboot, such as
-# manifests/samples/nightly-reboots.yaml. docs/guides/reboots.md explains it.
+# manifests/samples/weekly-reboots.yaml. docs/guides/reboots.md explains it.
 #   kubectl apply --server-side -k manifests/components/reboot/
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -152,10 +152,8 @@ spec:
   # One node may fail to drain. A second failed node ends the plan. A failed reboot always stops the plan.
   maxFailedNodes: 1
   pods:
-    # Evict deletes the data in emptyDir volumes. docs/reference/blocked-pods.md says how to protect a pod whose data matters.
-    emptyDir: Evict
-    # Replicas without a PDB leave one after the other.
-    unbudgeted: OneAtATime
+    # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+    # emptyDir: Evict
     rules:
     # A running Job gets ten minutes, while the other pods of its node stay.
     - podSelector:

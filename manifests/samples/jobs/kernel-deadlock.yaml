@@ -57,11 +57,8 @@ spec:
   repeat: WhenNeeded
   # One node may fail to drain. A second failed node ends the current run. A failed reboot always stops the plan.
   maxFailedNodes: 1
-  pods:
-    # Evict deletes the data in emptyDir volumes. With Refuse, the default, a pod with an emptyDir volume would block its node.
-    emptyDir: Evict
-    # Replicas without a PDB leave one after the other.
-    unbudgeted: OneAtATime
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+  # pods: {emptyDir: Evict}
   timeouts:
     node: 15m
     maintenance: 20m

@@ -85,8 +85,6 @@ spec:
   pods:
     # No pod is evicted. The pods keep running while k3s restarts.
     rules: [{action: Skip}]
-    # This policy has an effect only if you remove the rule above.
-    emptyDir: Refuse
   timeouts:
     node: 15m
     maintenance: 20m
@@ -111,11 +109,8 @@ spec:
       - {key: node-role.kubernetes.io/control-plane, operator: DoesNotExist}
   repeat: WhenNeeded
   maxFailedNodes: 0
-  pods:
-    # Evict deletes the data in emptyDir volumes. With Refuse, the default, the metrics-server of k3s would block its node.
-    emptyDir: Evict
-    # Replicas without a PDB leave one after the other.
-    unbudgeted: OneAtATime
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+  # pods: {emptyDir: Evict}
   timeouts:
     node: 15m
     maintenance: 20m

@@ -84,10 +84,8 @@ spec:
   pods:
     # Uncomment the next line to only cordon each node. Its pods are not evicted, and keep running while k3s restarts.
     # rules: [{action: Skip}]
-    # Evict deletes the data in emptyDir volumes. With Refuse, the default, the metrics-server of k3s would block its node.
-    emptyDir: Evict
-    # Replicas without a PDB leave one after the other.
-    unbudgeted: OneAtATime
+    # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+    # emptyDir: Evict
   timeouts:
     node: 15m
     maintenance: 20m

@@ -147,11 +147,8 @@ spec:
   # pace: {allowControlPlaneOutage: true}
   # The first failed node ends the current run, so that a corrected version takes effect at once. A failed upgrade always stops the plan.
   maxFailedNodes: 0
-  pods:
-    # Evict deletes the data in emptyDir volumes. docs/reference/blocked-pods.md says how to protect a pod whose data matters.
-    emptyDir: Evict
-    # Replicas without a PDB leave one after the other.
-    unbudgeted: OneAtATime
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+  # pods: {emptyDir: Evict}
   timeouts:
     node: 15m
     maintenance: 30m

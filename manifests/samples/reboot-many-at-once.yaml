@@ -1,12 +1,12 @@
 # This plan drains all workers for a reboot in the shortest time, without spare nodes. One node, the canary, goes first. The other
 # nodes start when the canary has stayed healthy for ten minutes.
-#   kubectl drainplan forecast -f manifests/samples/fleet.yaml
-#   kubectl apply -f manifests/samples/fleet.yaml
-# The plan does not reboot the nodes itself. Install manifests/components/reboot for that, or the DaemonSet in reboot.yaml.
+#   kubectl drainplan forecast -f manifests/samples/reboot-many-at-once.yaml
+#   kubectl apply -f manifests/samples/reboot-many-at-once.yaml
+# The plan does not reboot the nodes itself. Install manifests/components/reboot for that.
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
 metadata:
-  name: fleet
+  name: reboot-many-at-once
 spec:
   nodes:
     selector:
@@ -21,10 +21,8 @@ spec:
   # One node may fail to drain. A second failed node ends the plan. A failed reboot always stops the plan.
   maxFailedNodes: 1
   pods:
-    # Evict deletes the data in emptyDir volumes. docs/reference/blocked-pods.md says how to protect a pod whose data matters.
-    emptyDir: Evict
-    # Replicas without a PDB leave one after the other.
-    unbudgeted: OneAtATime
+    # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+    # emptyDir: Evict
     rules:
     # A running Job gets ten minutes, while the other pods of its node stay.
     - podSelector:
