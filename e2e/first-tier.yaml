@@ -6,6 +6,7 @@ drain within a budget: 1
 budget that never allows an eviction: 3
 budget with unready pods: 8
 pods without a controller, and local data: 13
+data in hostPath volumes: 540
 finalizers: 14
 deleted plan: 17
 manual uncordon: 18
@@ -39,6 +40,7 @@ nodes that another plan keeps out: 431
 drains of others, and the read-only install: 403
 preflight: 101
 spare capacity: 350
+nodes that stay cordoned: 541
 resource claims: 393
 limit of all plans: 82
 

@@ -5,6 +5,7 @@ mod chart;
 mod defaults;
 mod doctor;
 mod limits;
+mod losses;
 mod manifests;
 mod modules;
 mod programs;

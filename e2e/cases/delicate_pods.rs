@@ -129,7 +129,7 @@ async fn evicts_only_data_that_is_marked_safe(env: CaseEnv) -> Result<()> {
     plan.gone(TIMEOUT).await
 }
 
-/// Dry run and preflight name the one of three Jobs that then really fails.
+/// A plan waits for the one of three Jobs that has no retry. With a rule, the dry run and the plan name that Job, which then really fails.
 async fn names_jobs_that_an_eviction_ends(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 110).await?;
     let [a] = &nodes;
@@ -148,7 +148,18 @@ async fn names_jobs_that_an_eviction_ends(env: CaseEnv) -> Result<()> {
         said.lines().filter_map(|line| line.split_once("(dry run): ")).map(|(_, lost)| lost).collect();
     ensure!(lost == ["Job once fails and is not tried again"], "{said}");
 
-    let mut spec = with_pods(&nodes, json!({}));
+    env.nodes(["spare"], 110).await?;
+    let careful = env.plan("careful", with_pods(&nodes, json!({}))).await?;
+    env.shows("AwaitingCompletion/MayClear/job", &careful, "once-").await?;
+    for name in ["again", "tolerant"] {
+        let runs = |pod: &Pod| is_ready(pod) && !terminating(pod) && node_of(pod) != a;
+        env.namespace.pods_until(name, "a new pod", |pods| pods.iter().any(runs)).await?;
+    }
+    ensure!(env.accepted()?.len() == 2, "evictions: {:#?}", env.evictions()?);
+    careful.delete().await?;
+    careful.gone(TIMEOUT).await?;
+
+    let mut spec = with_pods(&nodes, json!({"rules": [{"action": "Evict"}]}));
     spec["preflightOnly"] = json!(true);
     let plan = env.plan("plan", spec).await?;
     let wanted = format!(
@@ -161,17 +172,12 @@ async fn names_jobs_that_an_eviction_ends(env: CaseEnv) -> Result<()> {
     .await?;
 
     // Kubernetes agrees.
-    env.nodes(["spare"], 110).await?;
     plan.change(json!({"preflightOnly": false})).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     let testbed = &env.installation.testbed;
     testbed
         .kubectl(&["wait", "--namespace", &env.name, "job/once", "--for=condition=Failed", "--timeout=5m"])
         .await?;
-    for name in ["again", "tolerant"] {
-        let runs = |pod: &Pod| is_ready(pod) && !terminating(pod) && node_of(pod) != a;
-        env.namespace.pods_until(name, "a new pod", |pods| pods.iter().any(runs)).await?;
-    }
     Ok(())
 }
 

@@ -21,6 +21,7 @@ mod jobs;
 mod least_privilege;
 mod library;
 mod longhorn;
+mod losses;
 mod machines_return;
 mod maintenance;
 mod manual;
@@ -115,6 +116,7 @@ pub fn tests() -> Result<Vec<Test>> {
         maintenance::cases(),
         manual::cases(),
         other_drains::cases(),
+        losses::cases(),
         machines_return::cases(),
         quorum::cases(),
         metrics::cases(),

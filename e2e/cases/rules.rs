@@ -67,14 +67,14 @@ async fn evicts_pods_of_lower_order_first(env: CaseEnv) -> Result<()> {
     Ok(())
 }
 
-/// pods.unbudgeted OneAtATime with three pods without a budget: at least two are always Ready.
+/// By default, at least two of three pods without a budget are always Ready.
 async fn evicts_unbudgeted_pods_one_at_a_time(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 110).await?;
     env.namespace.deployment("web", 3, &Template::new().sim("ready-after", "1s").held()).await?;
     let pods = env.namespace.releasing(env.namespace.all_ready("web", 3)).await?;
     env.nodes(["spare"], 110).await?;
     let record: Recorder<Pod> = Recorder::start(env.namespace.pods(), None).await?;
-    let plan = env.plan("plan", with_pods(&nodes, "15m", json!({"unbudgeted": "OneAtATime"}))).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     plan.shows_waiting("a replacement", TIMEOUT, |_, pod| pod.reason == "AwaitingReplacement").await?;
     env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     let mut fewest = usize::MAX;

@@ -15,6 +15,7 @@ pub struct Template {
     annotations: Map<String, Value>,
     finalizers: Vec<String>,
     volumes: Vec<Value>,
+    mounts: Vec<Value>,
     affinity: Option<Value>,
     node: Option<String>,
     apart: bool,
@@ -36,6 +37,7 @@ impl Template {
             annotations: Map::new(),
             finalizers: Vec::new(),
             volumes: Vec::new(),
+            mounts: Vec::new(),
             affinity: None,
             node: None,
             apart: false,
@@ -77,6 +79,14 @@ impl Template {
     #[must_use]
     pub fn empty_dir(mut self, name: &str) -> Self {
         self.volumes.push(json!({"name": name, "emptyDir": {}}));
+        self
+    }
+
+    /// Adds the `hostPath` volume `host`, which the container mounts at `/data`.
+    #[must_use]
+    pub fn host_path(mut self, path: &str) -> Self {
+        self.volumes.push(json!({"name": "host", "hostPath": {"path": path}}));
+        self.mounts.push(json!({"name": "host", "mountPath": "/data"}));
         self
     }
 
@@ -160,7 +170,7 @@ impl Template {
             "volumes": self.volumes,
             "readinessGates": self.gates,
             "tolerations": self.tolerations,
-            "containers": [{"name": "main", "image": "registry.example/main:1"}],
+            "containers": [{"name": "main", "image": "registry.example/main:1", "volumeMounts": self.mounts}],
         });
         let mut affinity = self.affinity.clone().unwrap_or_else(|| json!({}));
         if let (true, Some(affinity)) = (self.apart, affinity.as_object_mut()) {

@@ -1,0 +1,86 @@
+//! A plan with defaults loses no data, and leaves no pod without a node.
+
+use anyhow::{Result, ensure};
+use drainplan::api::{DrainPlanStatus, NodePhase, NodeReason, PlanPhase};
+use harness::{CaseEnv, Template, node_of};
+use serde_json::json;
+
+use super::case::{Case, shared};
+use super::new_plans::answers;
+use super::support::{TIMEOUT, over, report};
+
+pub fn cases() -> Vec<Case> {
+    vec![shared!(540, keeps_pods_with_their_host_data), shared!(541, leaves_the_last_node_to_the_pods)]
+}
+
+/// A database on a `hostPath` volume blocks a plan, whatever `pods.emptyDir` says, until a rule gives it up. `drain` asks for its flag.
+/// Pods that only write logs, or that return to their node, are evicted.
+async fn keeps_pods_with_their_host_data(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a", "b"], 110).await?;
+    let [a, b] = &nodes;
+    let spare = env.named("spare");
+    for (app, template) in [
+        ("mysql", Template::new().only_on(&[a, &spare]).host_path("/usr/local/mysql/data")),
+        ("logs", Template::new().only_on(&[b, &spare]).host_path("/var/log/shop")),
+        ("tied", Template::new().only_on(&[b]).host_path("/srv/pg")),
+    ] {
+        env.namespace.deployment(app, 1, &template).await?;
+        env.namespace.all_ready(app, 1).await?;
+    }
+    env.nodes(["spare"], 110).await?;
+    let watched = env.record_nodes().await?;
+    answers(&env, &format!("drain {a}"), 1, &["hostPath volumes have data of", "--delete-emptydir-data"])
+        .await?;
+    let dry_run = format!("drain {a} --delete-emptydir-data --dry-run=client");
+    answers(&env, &dry_run, 0, &["hostPath volume host (/usr/local/mysql/data) stays behind"]).await?;
+
+    let mut spec = over(&nodes, "15m", "Uncordon");
+    spec["pods"] = json!({"emptyDir": "Evict"});
+    let plan = env.plan("plan", spec).await?;
+    env.shows("LocalData/NeverClears/host", &plan, "mysql-").await?;
+    plan.shows("a drained node", TIMEOUT, |status| {
+        report(status, b).is_ok_and(|node| node.phase == NodePhase::Done)
+    })
+    .await?;
+    ensure!(env.accepted()?.len() == 2, "evictions: {:#?}", env.evictions()?);
+    env.ensure_untouched(&watched, a)?;
+
+    let rule = json!({"podSelector": {"matchLabels": {"app": "mysql"}}, "action": "Evict"});
+    plan.change(json!({"pods": {"rules": [rule]}})).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(env.accepted()?.len() == 3, "evictions: {:#?}", env.evictions()?);
+    Ok(())
+}
+
+/// A plan that keeps all three workers cordoned drains two of them, as its preflight has said. The third waits until a node is uncordoned.
+async fn leaves_the_last_node_to_the_pods(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a", "b", "c"], 110).await?;
+    let [a, b, c] = &nodes;
+    env.namespace.deployment("web", 3, &Template::new()).await?;
+    env.namespace.all_ready("web", 3).await?;
+    let waits = |status: &DrainPlanStatus, node: &str, reason| {
+        report(status, node).is_ok_and(|node| node.has(reason))
+    };
+
+    let mut spec = over(&nodes, "15m", "KeepCordoned");
+    (spec["preflightOnly"], spec["pace"]) = (json!(true), json!({}));
+    let plan = env.plan("plan", spec).await?;
+    plan.shows("the last node as blocked", TIMEOUT, |status| {
+        waits(status, b, NodeReason::PreflightOnly) && waits(status, c, NodeReason::Blocked)
+    })
+    .await?;
+
+    plan.change(json!({"preflightOnly": false})).await?;
+    plan.shows("the wait of the last node", TIMEOUT, |status| {
+        waits(status, c, NodeReason::AwaitingCapacity) && status.stall().is_some()
+    })
+    .await?;
+    let pods = env.namespace.all_ready("web", 3).await?;
+    ensure!(pods.iter().all(|pod| node_of(pod) == c), "the pods are not on node {c}");
+    let status = format!("status {}", env.named("plan"));
+    answers(&env, &status, 3, &["it would stay cordoned", "spec.pace.awaitCapacity: false"]).await?;
+
+    env.set_cordon(a, false).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.namespace.all_ready("web", 3).await.map(drop)
+}
