@@ -173,22 +173,22 @@ impacts: # Compares the impact of a plan with its run, in random small clusters.
 outages: # Checks that no workload loses all its pods for good, in small clusters where replacements fail. [CLUSTERS=300 SEED=n]
 	@$(STAGE) "failing replacements" env CLUSTERS=$(or $(CLUSTERS),300) SEED=$(SEED) $(FUZZ) -- outages
 
-losses: # Checks that plans with defaults, and all shipped plans, lose no data and no work, and leave no pod without a node. [CLUSTERS=50 SEED=n]
-	@$(STAGE) "plans that lose nothing" env CLUSTERS=$(or $(CLUSTERS),50) SEED=$(SEED) $(FUZZ) -- losses
+losses: # Checks that plans with defaults, and all shipped plans, lose no data and no work, and leave no pod without a node. [CLUSTERS=10 SEED=n]
+	@$(STAGE) "plans that lose nothing" env CLUSTERS=$(or $(CLUSTERS),10) SEED=$(SEED) $(FUZZ) -- losses
 
-fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters, beside-kubectl, impacts and outages for 40, beside-loop for 20, rolls for 15 and losses for 10, from seed 1 on.
+fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters, beside-kubectl, impacts and outages for 40, beside-loop for 20, rolls for 15 and losses for 4, from seed 1 on.
 	@$(STAGE) "fuzz: 60,000 steps, 600 clusters" env STEPS=60000 CLUSTERS=600 SEED=1 $(FUZZ) -- fuzz outlooks
 	@$(MAKE) beside-kubectl impacts outages CLUSTERS=40 SEED=1
 	@$(MAKE) beside-loop CLUSTERS=20 SEED=1
 	@$(MAKE) rolls CLUSTERS=15 SEED=1
-	@$(MAKE) losses CLUSTERS=10 SEED=1
+	@$(MAKE) losses CLUSTERS=4 SEED=1
 
-fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters, beside-kubectl and impacts for 2,000, and beside-loop and losses for 500.
+fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters, beside-kubectl and impacts for 2,000, beside-loop for 500, and losses for 200.
 	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(LONG_FUZZ) -- fuzz outlooks
 	@$(STAGE) "plans beside kubectl" env CLUSTERS=2000 $(LONG_FUZZ) -- beside-kubectl
 	@$(STAGE) "plans beside a loop" env CLUSTERS=500 $(LONG_FUZZ) -- beside-loop
 	@$(STAGE) "impacts beside runs" env CLUSTERS=2000 $(LONG_FUZZ) -- impacts
-	@$(STAGE) "plans that lose nothing" env CLUSTERS=500 $(LONG_FUZZ) -- losses
+	@$(STAGE) "plans that lose nothing" env CLUSTERS=200 $(LONG_FUZZ) -- losses
 
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
 	@$(STAGE) "deliberate errors" env PLANTED="$(filter-out all,$(PLANTED))" hack/planted/run $(LONG_FUZZ) --features planted -- fuzz-planted

@@ -30,20 +30,30 @@ pub fn describe(template: &CronJob) -> Result<Template, String> {
     let pod = job.and_then(|job| job.template.spec.as_ref());
     Ok(Template {
         on_node: on_node(template)?,
-        host_access: pod.and_then(host_access),
         placement: placement_of(&json!({"metadata": {}, "spec": pod}).to_string()),
         os: pod.and_then(|pod| Some(pod.os.as_ref()?.name.clone())),
     })
 }
 
 /// Reads the annotation from the CronJob, or else from its job template, or else from its pod template.
-fn on_node(template: &CronJob) -> Result<Option<bool>, String> {
+///
+/// A pod that can change its machine needs the annotation, because it would otherwise change a machine that is not drained.
+fn on_node(template: &CronJob) -> Result<bool, String> {
     let job = &template.spec.job_template;
     let of_pod = job.spec.as_ref().and_then(|job| job.template.metadata.as_ref());
     let mut places = [Some(&template.metadata), job.metadata.as_ref(), of_pod].into_iter().flatten();
     let value = places.find_map(|metadata| metadata.annotations.as_ref()?.get(names::ON_NODE));
     let wrong = |_| format!("has the annotation {}, which must be \"true\" or \"false\"", names::ON_NODE);
-    value.map(|value| value.parse().map_err(wrong)).transpose()
+    let pod = job.spec.as_ref().and_then(|job| job.template.spec.as_ref());
+    match (value, pod.and_then(host_access)) {
+        (Some(value), _) => value.parse().map_err(wrong),
+        (None, None) => Ok(false),
+        (None, Some(field)) => Err(format!(
+            "has access to its host ({field}), and its Job would run on a node that is not drained: annotate the CronJob with {}: \
+             \"true\" for the drained node, or with \"false\" for any other",
+            names::ON_NODE
+        )),
+    }
 }
 
 /// Returns the first field by which a pod can change the machine that it runs on.
@@ -90,7 +100,7 @@ pub fn affinity(job: &Job, step: JobStep, avoided: &[Text]) -> Option<Affinity> 
 
 /// Returns a suspended Job. It has no owner: the CronJob would delete it before its result is read, and so would a deleted plan.
 pub fn job(template: CronJob, purpose: &Purpose<'_>) -> Result<Job, String> {
-    let is_on_node = on_node(&template)? == Some(true);
+    let is_on_node = on_node(&template)?;
     let template = template.spec;
     if template.suspend != Some(true) {
         return Err(
@@ -235,8 +245,13 @@ mod tests {
             ),
             (json!({"containers": [{"name": "c"}], "hostNetwork": true}), None),
         ] {
-            let template = describe(&cron_job(&json!({"spec": {"template": {"spec": pod}}}))).unwrap();
-            assert_eq!((template.on_node, template.host_access), (None, field));
+            let mut template = json!({"spec": {"template": {"spec": pod}}});
+            match (describe(&cron_job(&template)), field) {
+                (Err(error), Some(field)) => assert!(error.contains(field), "{error}"),
+                (described, _) => assert!(!described.unwrap().on_node && field.is_none()),
+            }
+            template["metadata"] = json!({"annotations": {names::ON_NODE: "false"}});
+            assert!(!describe(&cron_job(&template)).unwrap().on_node);
         }
     }
 

@@ -44,10 +44,8 @@ pub struct CheckAnswer {
 /// Where the Job of a template runs.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Template {
-    /// Whether the Job runs on the drained node, if the template has the annotation for that.
-    pub on_node: Option<bool>,
-    /// The first field by which the pod reaches its host, such as `hostPID`.
-    pub host_access: Option<&'static str>,
+    /// Whether the Job runs on the drained node.
+    pub on_node: bool,
     /// The node selector and the node affinity of the pod.
     pub placement: Option<Arc<Placement>>,
     /// The field `os.name` of the pod.

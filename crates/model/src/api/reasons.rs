@@ -414,9 +414,6 @@ reasons! {
         /// A repeating plan maintains a node for the third time within 24 hours. The usual cause is that the maintenance does not
         /// remove the label that selects the node. A plan keeps this count for up to 100 nodes.
         MaintainedAgain,
-        /// A Job template has access to its host, but does not say on which node the Job must run. See
-        /// docs/guides/maintenance.md#run-jobs.
-        JobRunsElsewhere,
         /// The plan maintains a node that somebody else has cordoned. See docs/reference/fields.md#nodes-and-maxfailednodes.
         CordonedByOther,
         /// A canary was deleted before it had passed. See docs/reference/pace.md#canaries.
@@ -539,7 +536,6 @@ impl WarningReason {
             self,
             Self::ScheduleMatchesEitherDay
                 | Self::ConcurrencyLimited
-                | Self::JobRunsElsewhere
                 | Self::NeedRemains
                 | Self::NoSignalLimit
                 | Self::FailurePassedOver

@@ -34,8 +34,7 @@ fn unreadable(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<H
 /// Holds a node on which a Job of the plan would have to run, and cannot. No scheduler sees such a pod, and the kubelet would reject it
 /// only after the drain.
 fn not_admitted(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
-    let mut on_node =
-        draft.findings.hooks.templates.iter().filter(|(_, template)| template.on_node == Some(true));
+    let mut on_node = draft.findings.hooks.templates.iter().filter(|(_, template)| template.on_node);
     let message = on_node.find_map(|(step, template)| {
         let os = template.os.as_deref().zip(node.labels.get("kubernetes.io/os"));
         let field = match template.placement.as_deref() {

@@ -118,15 +118,6 @@ pub fn job_not_admitted(template: &str, step: JobStep, field: &str) -> String {
     )
 }
 
-/// A template reaches its host, and the scheduler chooses that host.
-pub fn job_runs_elsewhere(template: &str, step: JobStep, field: &str) -> String {
-    format!(
-        "the template {template} ({step}) has access to its host ({field}), and its Job may run on a node that is not drained. To \
-         run the Job on the drained node, annotate the CronJob with {}: \"true\". To allow any node, use \"false\"",
-        names::ON_NODE
-    )
-}
-
 /// A Job is gone without a result.
 pub fn job_deleted(job: &JobStatus) -> String {
     format!("{} was deleted before its result was known, and is not run again", the_job(job))

@@ -159,7 +159,7 @@ fn a_node_that_an_on_node_template_does_not_admit_is_blocked() {
             let mut world = fleet(&["a", "b"], "Reboot", &spec);
             world.add_label("a", "kubernetes.io/os", "windows");
             world.add_label("b", "kubernetes.io/os", "linux");
-            world.template = Template { on_node: Some(is_on_node), ..template.clone() };
+            world.template = Template { on_node: is_on_node, ..template.clone() };
             world.run(None);
             assert_eq!(world.cordoned("a"), !is_on_node);
             if is_on_node {
@@ -173,17 +173,6 @@ fn a_node_that_an_on_node_template_does_not_admit_is_blocked() {
             assert_eq!(passed.map(|passed| passed.reason.as_str()), is_preflight.then_some("NodesBlocked"));
         }
     }
-}
-
-#[test]
-fn a_template_that_reaches_any_host_gets_a_warning_until_it_is_annotated() {
-    let mut world = fleet(&["a"], "Reboot", &json!({"jobs": {"maintenance": "y"}}));
-    world.template.host_access = Some("hostPID");
-    world.run(None);
-    assert_eq!(world.warned(), ["JobRunsElsewhere"]);
-    world.template.on_node = Some(false);
-    world.after(30);
-    assert!(world.warned().is_empty());
 }
 
 #[test]

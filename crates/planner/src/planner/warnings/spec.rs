@@ -1,6 +1,6 @@
 //! Fields of a spec that do not mean what they seem to.
 
-use crate::api::{DrainPlanSpec, DrainPlanStatus, IntOrPercent, Problem, WarningReason};
+use crate::api::{DrainPlanSpec, IntOrPercent, Problem, WarningReason};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
@@ -43,22 +43,5 @@ pub fn of_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Problem> {
             messages::limited_by_controller(ctx.max_cordoned()),
         ));
     }
-    if draft.findings.hooks.template.is_some() {
-        // A template that cannot be read now keeps its warning.
-        let written = draft.plan.status.iter().flat_map(DrainPlanStatus::problems);
-        warnings.extend(written.filter(|it| it.has(WarningReason::JobRunsElsewhere)).cloned());
-    }
-    let new = of_templates(draft).filter(|new| warnings.iter().all(|old| old.identity() != new.identity()));
-    warnings.extend(new.collect::<Vec<_>>());
     warnings
-}
-
-/// Returns the warnings about templates that would change another machine than the drained one.
-fn of_templates(draft: &PlanDraft<'_>) -> impl Iterator<Item = Problem> {
-    draft.findings.hooks.templates.iter().filter_map(|(step, template)| {
-        let field = template.host_access.filter(|_| template.on_node.is_none())?;
-        let name = draft.plan.spec.job(*step)?;
-        let text = messages::job_runs_elsewhere(name, *step, field);
-        Some(Problem::warning(WarningReason::JobRunsElsewhere, text).about([name.to_owned()]))
-    })
 }

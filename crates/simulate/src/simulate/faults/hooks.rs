@@ -30,7 +30,7 @@ pub fn answer(world: &WorldState, probe: &CheckQuery) -> CheckAnswer {
         }
         CheckQuery::Template(name) if name == "picky" => {
             let placement = placement_of(r#"{"metadata": {}, "spec": {"nodeSelector": {"zone": "east"}}}"#);
-            let template = Template { on_node: Some(true), placement, ..Template::default() };
+            let template = Template { on_node: true, placement, ..Template::default() };
             CheckAnswer {
                 template: Some(Arc::new(template)),
                 ..CheckAnswer::new(CheckResult::Passing, "it is usable")
