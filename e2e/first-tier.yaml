@@ -74,7 +74,7 @@ metrics: 120
 kstatus: 86
 notifications: 373
 deprecated spellings: 262
-what the last release has stored: 269
+what the last release has stored: 520
 
 # The plugin
 drain command: 182

@@ -6,7 +6,10 @@ use std::process::Command;
 
 use super::new_plans::answers;
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{Columns, DrainPlan, DrainPlanStatus, NodePhase, PlanPhase, ProblemReason, names};
+use drainplan::api::{
+    Columns, DrainPlan, DrainPlanStatus, NodePhase, NodeReason, NodeStage, PlanPhase, ProblemReason,
+    StallReason, names,
+};
 use harness::{CaseEnv, Check, PlanRun, Recorder, command, is_ready, nodes, program};
 use jiff::SignedDuration;
 use k8s_openapi::api::apps::v1::Deployment;
@@ -33,6 +36,7 @@ pub fn cases() -> Vec<Case> {
         own!(267, finishes_what_feea125_stored),
         own!(268, finishes_what_564cd01_stored),
         own!(269, finishes_what_4b8324a2_stored),
+        own!(520, finishes_what_0ba36e99_stored),
     ]
 }
 
@@ -40,6 +44,8 @@ pub fn cases() -> Vec<Case> {
 const NOT_READY: &str = "sim.drainplan.dev/ready";
 /// Pods with this annotation end by themselves.
 const COMPLETES: &str = "sim.drainplan.dev/complete-after";
+/// What a plan says about a node that has lost the label of its evicted pod.
+const LOST_LABEL: &str = "lacks the label disk=ssd";
 
 /// Plans in mid-drain, in maintenance and ended, and the marks on their nodes, as this [release](../released/README.md) stored them under
 /// its CRD: after the upgrade each plan reaches its end, with its deadlines and its spec unchanged.
@@ -95,18 +101,191 @@ async fn finishes_what_564cd01_stored(env: CaseEnv) -> Result<()> {
 /// The same for this release, with the sizes of machines, an accepted loss of CPUs, a late reboot, the problems of a run, and columns. As
 /// in the other cases of releases, each plan gets `status.columns.phase`, and an ended plan keeps the rest of its status.
 async fn finishes_what_4b8324a2_stored(env: CaseEnv) -> Result<()> {
+    finish_with_jobs(&env, "4b8324a2", Box::pin(finish_plans_of_4b8324a2(&env))).await
+}
+
+/// The same for this release, with a roll of Karpenter's nodes, lost labels, nodes that have lost their records, watches of silent and of
+/// cordoned nodes, and the plan of the chart after a failure.
+async fn finishes_what_0ba36e99_stored(env: CaseEnv) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    testbed.kubectl(&["apply", "-f", &folder("karpenter.yaml").display().to_string()]).await?;
+    testbed.crds_established().await?;
+    env.installation.add_component("karpenter").await?;
     let more = async {
         tokio::try_join!(
-            Box::pin(finish_plans_of_564cd01(&env)),
-            finish_sizes(&env),
-            finish_mixed(&env),
-            finish_late(&env),
-            finish_histories(&env),
-            finish_window(&env)
+            Box::pin(finish_plans_of_4b8324a2(&env)),
+            finish_replacement(&env),
+            finish_labels(&env),
+            finish_lost_records(&env),
+            finish_silent(&env),
+            finish_cordoned(&env),
+            finish_chart_plan(&env)
         )
         .map(drop)
     };
-    finish_with_jobs(&env, "4b8324a2", Box::pin(more)).await
+    finish_with_jobs(&env, "0ba36e99", Box::pin(more)).await
+}
+
+/// The nodes keep their turns and their holds, and the last node waits until the new node has the pod that the old nodes had.
+async fn finish_replacement(env: &CaseEnv) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    let plan = PlanRun::watch(env.client(), "replaced").await?;
+    let nodes = Recorder::<Node>::start(Api::all(env.client()), None).await?;
+    let new_nodes =
+        plan.until("has its new nodes", TIMEOUT, |status| Check::Found(status.new_nodes.clone())).await?;
+    ensure!(
+        new_nodes.as_ref().is_some_and(|new| new.unhealthy_since.contains_key("replaced-new")),
+        "the new nodes of plan replaced: {new_nodes:?}"
+    );
+    plan.change(json!({"timeouts": {"node": "2h"}})).await?;
+    plan.shows("both turns and the same new node in a new status", TIMEOUT, |status| {
+        let stage = |node| report(status, node).ok()?.stage.as_deref();
+        status.observed_generation == Some(2)
+            && status.new_nodes == new_nodes
+            && stage("replaced-2") == Some(NodeStage::Replacing.as_str())
+            && stage("replaced-3") == Some(NodeStage::AwaitingKarpenter.as_str())
+    })
+    .await?;
+
+    testbed.kubectl(&["delete", "nodes,nodeclaims", "replaced-2", "replaced-3"]).await?;
+    plan.shows("that the last node waits", TIMEOUT, |status| {
+        let reason = status.waiting_for.as_ref().map(|wait| wait.reason.as_str());
+        report(status, "replaced-3").is_ok_and(|node| node.phase == NodePhase::Done)
+            && reason == Some(NodeReason::AwaitingNewNode.as_str())
+    })
+    .await?;
+    let is_held = |node: &Node| node.annotations().contains_key(names::DO_NOT_DISRUPT);
+    for (name, held) in [("replaced-2", false), ("replaced-3", false), ("replaced-4", true)] {
+        let has_changed = nodes.with(|record| {
+            record.events.iter().any(|seen| seen.object.name_any() == name && is_held(&seen.object) != held)
+        });
+        ensure!(!has_changed, "the hold of node {name} has changed");
+    }
+
+    let ready = format!("{NOT_READY}-");
+    testbed.kubectl(&["annotate", "pods", "--namespace=shop", "--selector=app=agent", &ready]).await?;
+    env.node_until("replaced-4", "node replaced-4 is offered", |node| {
+        nodes::cordoned(node) && !is_held(node)
+    })
+    .await?;
+    testbed.kubectl(&["delete", "nodes,nodeclaims", "replaced-4"]).await?;
+    plan.shows("the end of its first run", TIMEOUT, |status| {
+        let last = status.last_run.as_ref();
+        last.is_some_and(|last| (last.run, last.phase, last.node_counts.done) == (1, PlanPhase::Completed, 4))
+    })
+    .await?;
+    plan.holds_nothing(TIMEOUT).await
+}
+
+/// Waits until a plan says that its node lacks the label that the evicted pod selects. Then the node gets that label, and is back.
+async fn finish_with_label(env: &CaseEnv, name: &str) -> Result<()> {
+    let plan = PlanRun::watch(env.client(), name).await?;
+    plan.change(json!({"timeouts": {"node": "2h"}})).await?;
+    plan.shows("the lost label in a new status", TIMEOUT, |status| {
+        let message = report(status, name).ok().and_then(|node| node.message.as_deref());
+        status.observed_generation == Some(2) && message.is_some_and(|text| text.contains(LOST_LABEL))
+    })
+    .await?;
+    env.node_is_cordoned(name).await?;
+    label(env, name, "disk", Some("ssd")).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.node_becomes(name, false, &[]).await
+}
+
+/// A node must get its label back, unless a person has accepted the same loss on another node of its plan. An old taint does not count.
+async fn finish_labels(env: &CaseEnv) -> Result<()> {
+    finish_with_label(env, "unlabelled").await?;
+    label(env, "relabelled-2", "disk", None).await?;
+    boot(env, "relabelled-2").await?;
+    ends(env, "relabelled", PlanPhase::Completed).await?;
+    env.node_becomes("relabelled-2", false, &[]).await
+}
+
+/// The status alone says what a node must have, both during its maintenance and after its failure.
+async fn finish_lost_records(env: &CaseEnv) -> Result<()> {
+    finish_with_label(env, "registered").await?;
+
+    let plan = PlanRun::watch(env.client(), "unrecorded").await?;
+    let status = decided_anew(&plan).await?;
+    ensure!(status.stopped_by.iter().any(|node| node.name == "unrecorded"), "plan unrecorded: {status:?}");
+    ensure!(status.stall() == Some(StallReason::NodeNotBack), "plan unrecorded: {status:?}");
+    answers(env, "resume unrecorded --accept --yes", 0, &[LOST_LABEL, "it is uncordoned"]).await?;
+    env.node_becomes("unrecorded", false, &[]).await
+}
+
+/// The watch of a silent node goes on, and a node that has failed by its silence recovers.
+async fn finish_silent(env: &CaseEnv) -> Result<()> {
+    env.node_becomes("silent", false, &protected()).await?;
+    env.installation.testbed.kubelet("silent", "alive").await?;
+    env.node_becomes("silent", false, &[]).await?;
+    accept_failure(env, "power-cut", "Recovery").await
+}
+
+/// A person may switch off a node that they have emptied during its watch, but not a node that was never in service with its update.
+async fn finish_cordoned(env: &CaseEnv) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    for node in ["emptied", "inherited"] {
+        testbed.kubelet(node, "not-ready").await?;
+    }
+    // The controller sees the nodes in this order.
+    env.node_becomes("inherited", true, &protected()).await?;
+    let status = decided_anew(&PlanRun::watch(env.client(), "emptied").await?).await?;
+    ensure!(status.worse_nodes.is_empty(), "plan emptied: {status:?}");
+    testbed.kubelet("inherited", "alive").await?;
+    for node in ["emptied", "inherited"] {
+        env.node_becomes(node, true, &[]).await?;
+    }
+    Ok(())
+}
+
+/// Only a changed spec retries a failed node, and new defaults change no spec. So the next run waits until a person has accepted the node.
+async fn finish_chart_plan(env: &CaseEnv) -> Result<()> {
+    let (name, second) = ("drainplan-reboot", "drainplan-reboot-2");
+    let plan = PlanRun::watch(env.client(), name).await?;
+    let status = decided_anew(&plan).await?;
+    ensure!(status.stall() == Some(StallReason::NodeNotBack), "plan {name}: {status:?}");
+    for status in plan.statuses() {
+        let last = status.last_run.as_ref().map(|last| (last.run, last.phase));
+        ensure!(
+            status.run == Some(1) && last == Some((1, PlanPhase::Failed)),
+            "plan {name} has started again: {status:?}"
+        );
+    }
+
+    label(env, name, names::REBOOT_REQUIRED, None).await?;
+    answers(env, &format!("resume {name} --accept --yes"), 0, &["it is uncordoned"]).await?;
+    boot(env, second).await?;
+    label(env, second, names::REBOOT_REQUIRED, None).await?;
+    plan.needs_nothing(TIMEOUT).await?;
+    env.node_becomes(name, false, &[]).await?;
+    env.node_becomes(second, false, &[]).await
+}
+
+/// Returns a status that today's controller has written. It pauses and resumes the plan, because any other change of the spec is a retry.
+async fn decided_anew(plan: &PlanRun) -> Result<DrainPlanStatus> {
+    plan.change(json!({"suspend": true})).await?;
+    let generation = plan.change(json!({"suspend": null})).await?.metadata.generation;
+    plan.until("has a new status", TIMEOUT, |status| {
+        if status.observed_generation == generation {
+            Check::Found(status.clone())
+        } else {
+            Check::NotYet(format!("it has that of generation {:?}", status.observed_generation))
+        }
+    })
+    .await
+}
+
+/// Finishes the plans of that release that `finish_with_jobs` leaves. Later releases have them too.
+async fn finish_plans_of_4b8324a2(env: &CaseEnv) -> Result<()> {
+    tokio::try_join!(
+        Box::pin(finish_plans_of_564cd01(env)),
+        finish_sizes(env),
+        finish_mixed(env),
+        finish_late(env),
+        finish_histories(env),
+        finish_window(env)
+    )
+    .map(drop)
 }
 
 /// Finishes the plans of that release that `finish_with_jobs` leaves. Later releases have them too.
@@ -258,7 +437,7 @@ async fn finish_paused(env: &CaseEnv) -> Result<()> {
 /// The watches go on, and the failures keep their rules. `failures` has each failed node, with what ends its stop.
 async fn finish_watches(env: &CaseEnv, failures: &[(&str, &str)]) -> Result<()> {
     let testbed = &env.installation.testbed;
-    let protected = [format!("{}={},{}", names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT)];
+    let protected = protected();
     env.node_becomes("retried", false, &protected).await?;
     for node in ["worse", "watched"] {
         testbed.kubelet(node, "not-ready").await?;
@@ -267,12 +446,22 @@ async fn finish_watches(env: &CaseEnv, failures: &[(&str, &str)]) -> Result<()> 
         env.node_becomes(node, false, &[]).await?;
     }
     for &(name, end) in failures {
-        let plan = PlanRun::watch(env.client(), name).await?;
-        plan.shows(end, TIMEOUT, |status| status.stopped_by.iter().any(|node| node.ends_by == end)).await?;
-        answers(env, &format!("resume {name} --accept --yes"), 0, &["it is uncordoned"]).await?;
-        env.node_becomes(name, false, &[]).await?;
+        accept_failure(env, name, end).await?;
     }
     Ok(())
+}
+
+/// Returns the marks of a node that is unhealthy during its watch.
+fn protected() -> [String; 1] {
+    [format!("{}={},{}", names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT)]
+}
+
+/// Waits until a plan says that `end` ends the stop by its node, and accepts that node.
+async fn accept_failure(env: &CaseEnv, name: &str, end: &str) -> Result<()> {
+    let plan = PlanRun::watch(env.client(), name).await?;
+    plan.shows(end, TIMEOUT, |status| status.stopped_by.iter().any(|node| node.ends_by == end)).await?;
+    answers(env, &format!("resume {name} --accept --yes"), 0, &["it is uncordoned"]).await?;
+    env.node_becomes(name, false, &[]).await
 }
 
 /// The other pod of the node still waits for the operator.
@@ -304,6 +493,8 @@ async fn finish_with_jobs(
         !["job", "canary", "checked", "kept-out", "ordered", "stalled", "operated", "losses", "paused"]
             .contains(&name.as_str())
             && !["smaller", "mixed", "leap-day"].contains(&name.as_str())
+            && !["replaced", "unlabelled", "registered", "unrecorded", "emptied", "drainplan-reboot"]
+                .contains(&name.as_str())
     });
     tokio::try_join!(
         finish_plans(env, &stored),
