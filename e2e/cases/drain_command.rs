@@ -30,6 +30,7 @@ pub fn cases() -> Vec<Case> {
         shared!(183, drains_with_the_permissions_of_kubectl_drain),
         shared!(184, interrupted_drain_says_what_is_left),
         shared!(185, doctor_corrects_budgets),
+        shared!(514, doctor_spares_an_only_pod),
         shared!(186, forecast_refuses_what_the_server_refuses),
         shared!(187, drain_ends_when_the_server_is_silent),
         shared!(385, reads_nulls_as_kubectl_apply_does),
@@ -312,6 +313,51 @@ async fn doctor_corrects_budgets(env: CaseEnv) -> Result<()> {
     ensure!(restored.status.success(), "{}", text(&restored));
     let after = specs().await?;
     ensure!(after == before, "the budgets were {before:#?} and are {after:#?}");
+    Ok(())
+}
+
+/// `doctor --fix --yes` corrects the PDB of two replicas, and leaves alone those that hold an only pod: its own, one for two workloads, and one for
+/// a pod without an owner. The printed commands correct these. Each run leaves its own backup.
+async fn doctor_spares_an_only_pod(env: CaseEnv) -> Result<()> {
+    let [node] = env.nodes(["a"], 110).await?;
+    for (app, replicas) in [("pair", 2), ("single", 1), ("left", 1), ("right", 1)] {
+        env.namespace.deployment(app, replicas, &Template::new()).await?;
+        env.namespace.all_ready(app, usize::try_from(replicas)?).await?;
+    }
+    let bare = json!({"metadata": {"name": "bare", "labels": {"app": "bare"}},
+        "spec": {"nodeName": node, "containers": [{"name": "c", "image": "x"}]}});
+    env.namespace.add::<k8s_openapi::api::core::v1::Pod>(bare).await?;
+    env.namespace.all_ready("bare", 1).await?;
+    let budgets: [(&str, &[&str], i32); 4] = [
+        ("bare", &["bare"], 1),
+        ("pair", &["pair"], 2),
+        ("shared", &["left", "right"], 2),
+        ("single", &["single"], 1),
+    ];
+    for (name, apps, pods) in budgets {
+        env.namespace.budget(name, apps, json!({"minAvailable": pods})).await?;
+        env.namespace.budget_allows(name, pods, 0).await?;
+    }
+    let changed = async || {
+        let all = env.namespace.budgets().list(&ListParams::default()).await?;
+        let changed = all.into_iter().filter(|budget| budget.metadata.generation > Some(1));
+        anyhow::Ok(changed.map(|budget| budget.name_any()).collect::<Vec<_>>())
+    };
+    let (code, mut said) = super::paste::plugin(&env, &format!("doctor --fix --yes -n {}", env.name)).await?;
+    ensure!(code == Some(3) && changed().await? == ["pair"], "{said}");
+
+    let commands = said.lines().filter(|line| line.starts_with("    kubectl drainplan doctor --fix --yes"));
+    let (code, more) = super::paste::shell(&env, &commands.collect::<Vec<_>>().join(" &&")).await?;
+    ensure!(code == Some(0) && changed().await?.len() == budgets.len(), "{said}{more}");
+
+    said += &more;
+    for file in said.split("--restore ").skip(1).filter_map(|rest| rest.split(' ').next()) {
+        let (code, restored) = super::paste::plugin(&env, &format!("doctor --restore {file}")).await?;
+        ensure!(code == Some(0), "{restored}");
+    }
+    for (name, _, pods) in budgets {
+        env.namespace.budget_allows(name, pods, 0).await?;
+    }
     Ok(())
 }
 

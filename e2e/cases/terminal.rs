@@ -138,7 +138,7 @@ async fn drain_has_a_live_view(env: CaseEnv) -> Result<()> {
         .find_map(|row| Some(row.strip_prefix("    kubectl drainplan ")?.to_owned()));
     fix(&env, &shown.context("no command")?).await?;
     terminal.shows(&["1/6 pods"]).await?;
-    fix(&env, &format!("doctor --fix -n {}", env.name)).await?;
+    fix(&env, &format!("doctor --fix -n {} {}", env.name, APPS.join(" "))).await?;
     ensure!(terminal.ends().await? == Some(0), "{}", terminal.rows().join("\n"));
     terminal
         .shows(&[&format!("node/{node} drained"), "Drained", "1 of 1 node done", "6 pods evicted"])

@@ -1,13 +1,14 @@
-//! The end of the demo: the budgets are corrected by one command, and the same plan drains all nodes.
+//! The end of the demo: the budgets are corrected by `doctor --fix`, and the same plan drains all nodes.
 
 use std::path::Path;
-use std::process::Command;
 use std::time::Duration;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use drainplan::api::PlanPhase;
-use harness::{Installation, PlanRun, command};
+use harness::{Installation, PlanRun};
+use tokio::process::Command;
 
+use super::held::{HELD, Held};
 use super::screen::{Colour, paint, say};
 use super::story::{PLAN, Story};
 use super::verdict::{DIFFERS, INSTEAD};
@@ -18,12 +19,19 @@ const EXPECTED: &str = "after `kubectl drainplan doctor --fix` the first plan dr
 
 /// Corrects the budgets and runs the plan again. Returns whether it completes.
 pub async fn run(installation: &Installation, program: &Path) -> Result<bool> {
-    let mut doctor = Command::new(program);
-    // The backup of the budgets is written to the working directory.
-    doctor.args(["doctor", "--fix", "--yes"]).current_dir(installation.testbed.dir());
-    doctor.env("KUBECONFIG", installation.testbed.kubeconfig());
-    let printed = command(doctor).await?;
-    say!("{}\n{}\n", paint(Colour::Faint, "$ kubectl drainplan doctor --fix --yes"), printed.trim_end());
+    // The PDB of an only pod is corrected only by its name, so the first command ends with 3.
+    let only_pods: Vec<String> = HELD.iter().filter(|held| held.replicas == 1).map(Held::name).collect();
+    for (names, code) in [(Vec::new(), 3), (only_pods, 0)] {
+        let arguments = [["doctor", "--fix", "--yes"].map(String::from).to_vec(), names].concat();
+        let mut doctor = Command::new(program);
+        // The backup of the budgets is written to the working directory.
+        doctor.args(&arguments).current_dir(installation.testbed.dir());
+        let output = doctor.env("KUBECONFIG", installation.testbed.kubeconfig()).output().await?;
+        let printed = String::from_utf8([output.stderr, output.stdout].concat())?;
+        ensure!(output.status.code() == Some(code), "doctor has ended with {}: {printed}", output.status);
+        let line = format!("$ kubectl drainplan {}", arguments.join(" "));
+        say!("{}\n{}\n", paint(Colour::Faint, &line), printed.trim_end());
+    }
     // The services that moved before run on the spare node.
     installation.testbed.kubectl(&["label", "node", "spare", "pool=workers", "--overwrite"]).await?;
     say!(

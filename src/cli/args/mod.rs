@@ -263,6 +263,8 @@ pub struct Doctor {
     #[arg(long, conflicts_with = "from")]
     pub fix: bool,
     /// Make the changes of --fix without asking.
+    ///
+    /// If the correction of a PodDisruptionBudget lets the only pod of a workload go down, you must also name that PodDisruptionBudget.
     #[arg(short, long, requires = "fix")]
     pub yes: bool,
     /// Undo the changes of --fix. FILE is the backup file that --fix has written.

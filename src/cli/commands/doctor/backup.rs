@@ -1,6 +1,8 @@
 //! Keeps budgets in a file before they are changed, and writes them back.
 
 use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::{self, Write as _};
 use std::path::Path;
 
 use anyhow::{Context as _, bail, ensure};
@@ -22,6 +24,8 @@ use crate::controller::transport::connection::url_path::segment;
 
 /// The annotation of a kept budget that has the merge patch of `doctor --fix`.
 const CHANGE: &str = "drainplan.dev/change";
+/// How many backups of one second a directory may have.
+const MAX_FILES: u32 = 1000;
 
 /// Writes the budgets that are about to change to a new file, with their changes. Returns its name.
 pub fn write(changes: &BTreeMap<&BudgetKey, &Value>, budgets: &Budgets) -> anyhow::Result<String> {
@@ -37,10 +41,22 @@ pub fn write(changes: &BTreeMap<&BudgetKey, &Value>, budgets: &Budgets) -> anyho
         }))
     });
     let list = json!({"apiVersion": "v1", "kind": "List", "items": kept.collect::<Vec<_>>()});
-    let file = format!("drainplan-backup-{}.yaml", Timestamp::now().strftime("%Y%m%dT%H%M%SZ"));
-    let problem = || format!("nothing was changed: cannot write the backup {file} into this directory");
-    std::fs::write(&file, serde_saphyr::to_string(&list)?).with_context(problem)?;
-    Ok(file)
+    let name = format!("drainplan-backup-{}", Timestamp::now().strftime("%Y%m%dT%H%M%SZ"));
+    write_new(&name, &serde_saphyr::to_string(&list)?).with_context(|| {
+        format!("nothing was changed: cannot write the backup {name}.yaml into this directory")
+    })
+}
+
+/// Writes `NAME.yaml`, or `NAME-2.yaml` and so on if that file exists. Returns the name of the file.
+fn write_new(name: &str, text: &str) -> io::Result<String> {
+    for number in 1..=MAX_FILES {
+        let path = if number == 1 { format!("{name}.yaml") } else { format!("{name}-{number}.yaml") };
+        match File::create_new(&path) {
+            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {}
+            file => return file?.write_all(text.as_bytes()).map(|()| path),
+        }
+    }
+    Err(io::ErrorKind::AlreadyExists.into())
 }
 
 /// Takes back the changes of the budgets in a backup. A budget that somebody has changed since then stays as it is.
@@ -117,4 +133,18 @@ async fn restore_one(
     let patch = serde_json::from_value(Value::Array(patch))?;
     api.patch(&escaped, &params, &Patch::Json::<()>(patch)).await?;
     Ok(None)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn three_backups_of_one_second_are_three_files() {
+        let directory = tempfile::tempdir().unwrap();
+        let name = directory.path().join("backup").display().to_string();
+        let files = ["a", "b", "c"].map(|text| write_new(&name, text).unwrap());
+        assert_eq!(files, ["", "-2", "-3"].map(|number| format!("{name}{number}.yaml")));
+        assert_eq!(files.map(|file| std::fs::read_to_string(file).unwrap()), ["a", "b", "c"]);
+    }
 }

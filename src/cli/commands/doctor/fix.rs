@@ -1,6 +1,6 @@
 //! `doctor --fix`: shows the changes of budgets, and makes them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Context as _;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
@@ -11,9 +11,9 @@ use serde_json::{Value, json};
 use super::examination::Examination;
 use super::repairs::Diagnosis;
 use super::{backup, report};
-use crate::api::Finding;
 use crate::api::names::COMMAND_FIELD_MANAGER;
-use crate::cli::args::Global;
+use crate::api::{Finding, shell_word, visible_line};
+use crate::cli::args::{Doctor, Global};
 use crate::cli::read::live::Live;
 use crate::cli::terminal::output::{self, say_on_stderr};
 use crate::cluster::BudgetKey;
@@ -30,28 +30,55 @@ pub struct Fix<'a> {
     /// The budgets whose overlap the patch of another budget corrects. Their numbers may be outdated: before Kubernetes 1.38,
     /// the disruption controller computes only one budget of a changed pod (`disruption.go: getPdbForPod`).
     pub neglected: Vec<&'a BudgetKey>,
+    /// The budgets that stay as they are, because nobody has agreed that an only pod goes down.
+    spared: BTreeSet<&'a BudgetKey>,
 }
 
 impl<'a> Fix<'a> {
-    pub fn of(examination: &'a Examination) -> Self {
+    pub fn of(examination: &'a Examination, arguments: &Doctor) -> Self {
+        let is_unseen = arguments.yes && arguments.names.is_empty();
+        let risky = examination.diagnoses.iter().filter(|found| is_unseen && found.frees_only_pod);
+        let spared: BTreeSet<&BudgetKey> = risky.map(|found| &found.budget).collect();
+        let diagnoses = examination.diagnoses.iter().filter(|found| !spared.contains(&found.budget));
         let mut patches: BTreeMap<&BudgetKey, &Value> = BTreeMap::new();
-        for diagnosis in &examination.diagnoses {
+        for diagnosis in diagnoses.clone() {
             if let Some(patch) = &diagnosis.patch {
                 patches.insert(&diagnosis.budget, patch);
             }
         }
         let mut neglected = Vec::new();
-        for diagnosis in &examination.diagnoses {
+        for diagnosis in diagnoses {
             let overlap_ends = diagnosis.problem.finding == Finding::Overlaps && diagnosis.is_correctable;
             if overlap_ends && !patches.contains_key(&diagnosis.budget) {
                 neglected.push(&diagnosis.budget);
             }
         }
-        Self { examination, patches, neglected }
+        Self { examination, patches, neglected, spared }
     }
 
     pub fn is_empty(&self) -> bool {
         self.patches.is_empty()
+    }
+
+    /// Says which budgets stay as they are, and how to correct them all the same.
+    pub fn show_spared(&self, global: &Global) {
+        let changed = self.examination.diagnoses.iter().filter(|found| found.patch.is_some());
+        let changed: BTreeSet<&BudgetKey> = changed.map(|found| &found.budget).collect();
+        for key in self.spared.intersection(&changed) {
+            let name = format!("{}/{}", key.namespace, key.name);
+            let command = format!(
+                "kubectl drainplan doctor --fix --yes -n {} {}{}",
+                shell_word(&key.namespace),
+                shell_word(&name),
+                global.connection.cluster_flags()
+            );
+            say_on_stderr(&format!(
+                "PDB {} stays as it is, because its correction lets the only pod of a workload go down.\n  \
+                 Run two replicas, or name the PDB to accept that:\n    {}\n",
+                visible_line(&name),
+                visible_line(&command)
+            ));
+        }
     }
 
     /// Shows each change, with the problems of its budget.

@@ -57,7 +57,8 @@ async fn examine_and_fix(global: &Global, arguments: &Doctor, live: &Live) -> an
     }
     let remarks = pre_stop::of_live(live, &scope, &cluster).await?;
 
-    let fix = Fix::of(&before);
+    let fix = Fix::of(&before, arguments);
+    fix.show_spared(global);
     if !arguments.fix || fix.is_empty() {
         return before.report(global, names, &cluster, remarks).outcome(global, arguments.strict);
     }

@@ -294,6 +294,7 @@ fn blocks(budget: &Pdb, finding: Finding, why: &str, correction: Correction<'_>)
         problem,
         is_correctable: patch.is_some(),
         patch,
+        frees_only_pod: false,
         notes: Vec::new(),
     })
 }

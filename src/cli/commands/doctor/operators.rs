@@ -21,7 +21,14 @@ pub fn blocking_budgets<'m>(objects: &[&'m Manifest], written: &Budgets) -> Vec<
             remedy: format!("add a second instance, or accept the downtime and write {setting}"),
         };
         let budget = BudgetKey { namespace: namespace.as_str().into(), name: budget.as_str().into() };
-        let diagnosis = Diagnosis { budget, problem, patch: None, is_correctable: false, notes: Vec::new() };
+        let diagnosis = Diagnosis {
+            budget,
+            problem,
+            patch: None,
+            is_correctable: false,
+            frees_only_pod: false,
+            notes: Vec::new(),
+        };
         (!written.contains_key(&diagnosis.budget)).then_some((diagnosis, file.as_str()))
     };
     objects.iter().copied().filter_map(diagnose).collect()

@@ -34,6 +34,8 @@ pub struct Diagnosis {
     pub patch: Option<Value>,
     /// Whether the problem is gone once all patches are applied. The patch of another budget may be enough.
     pub is_correctable: bool,
+    /// Whether the correction lets a pod go down that is the only one of its workload.
+    pub frees_only_pod: bool,
     pub notes: Vec<Note>,
 }
 
@@ -110,7 +112,8 @@ pub fn diagnose(cluster: &Cluster, raw: &BTreeMap<BudgetKey, Value>, now: Timest
             }
             notes.extend(raw.get(&budget).and_then(manager).map(Note::ManagedBy));
         }
-        Diagnosis { budget, problem, patch, is_correctable, notes }
+        let frees_only_pod = is_correctable && holds_only_pod(cluster, &budget, problem.finding);
+        Diagnosis { budget, problem, patch, is_correctable, frees_only_pod, notes }
     };
     found.sort_by(|(a, of_a), (b, of_b)| (of_a.finding, a).cmp(&(of_b.finding, b)));
     found.into_iter().map(diagnosis).collect()
@@ -119,6 +122,24 @@ pub fn diagnose(cluster: &Cluster, raw: &BTreeMap<BudgetKey, Value>, now: Timest
 fn running_pods<'c>(cluster: &'c Cluster, key: &BudgetKey) -> Vec<&'c Arc<Pod>> {
     let selected = cluster.budget(key).into_iter().flat_map(|pdb| budget::selected(cluster, pdb));
     selected.filter(|pod| !pod.finished()).collect()
+}
+
+/// Whether a problem of a budget holds a pod that is the only one of its workload. A pod without an owner is its own workload.
+fn holds_only_pod(cluster: &Cluster, key: &BudgetKey, finding: Finding) -> bool {
+    let mut workloads: BTreeMap<&Text, Vec<&Arc<Pod>>> = BTreeMap::new();
+    for pod in running_pods(cluster, key) {
+        if !pod.terminating() && pod.daemon_set().is_none() {
+            let uid = cluster.workload_of(pod).map_or(&pod.uid, |workload| &workload.uid);
+            workloads.entry(uid).or_default().push(pod);
+        }
+    }
+    let is_held = |pod: &Arc<Pod>| match finding {
+        // Such a pod is down already.
+        Finding::BlocksUnhealthy => false,
+        Finding::Overlaps => cluster.budgets_of(pod).nth(1).is_some(),
+        _ => true,
+    };
+    workloads.values().any(|pods| matches!(pods.as_slice(), [only] if is_held(only)))
 }
 
 /// Returns the tool that wrote a budget, and would write it again.
