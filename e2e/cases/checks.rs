@@ -26,6 +26,7 @@ pub fn cases() -> Vec<Case> {
         slow!(366, a_check_refuses_ten_thousand_objects),
         shared!(380, an_expression_passes_only_if_the_api_server_agrees),
         shared!(381, a_comparison_of_different_types_holds_the_plan),
+        shared!(513, a_misspelt_or_hidden_field_makes_a_check_invalid),
     ]
 }
 
@@ -359,6 +360,89 @@ async fn a_comparison_of_different_types_holds_the_plan(env: CaseEnv) -> Result<
     plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
 }
 
+/// A field that a built-in kind or a custom resource lacks makes a check Invalid, and so do `env` and the last-applied annotation. The right
+/// spellings get their results. A field becomes valid when its CRD gets it.
+async fn a_misspelt_or_hidden_field_makes_a_check_invalid(env: CaseEnv) -> Result<()> {
+    use CheckResult::{Failing, Invalid, Passing};
+    const VAULT: Custom =
+        Custom { group: "fields.example.com", kind: "Vault", plural: "vaults", scaled: false };
+    let [a] = env.nodes(["a"], 10).await?;
+    let nodes = env.record_nodes().await?;
+    let define = async |status: Value| {
+        let open = json!({"type": "object", "x-kubernetes-preserve-unknown-fields": true});
+        let schema = json!({"type": "object", "properties": {"spec": open, "status": {"type": "object", "properties": status}}});
+        let definition = json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+            "metadata": {"name": "vaults.fields.example.com"},
+            "spec": {"group": VAULT.group, "scope": "Namespaced", "names": {"kind": VAULT.kind, "plural": VAULT.plural},
+                "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": schema}}]}});
+        apply(&env, "vaults", &[definition]).await?;
+        env.installation.testbed.crds_established().await
+    };
+    define(json!({"phase": {"type": "string"}})).await?;
+    allow(&env, &VAULT).await?;
+    VAULT.create(env.client(), &env.namespace.name, "main", json!({})).await?;
+    // No node has this label, so the pod stays unavailable.
+    let container = json!({"name": "c", "image": "x", "env": [{"name": "PASSWORD", "value": "hunter2"}]});
+    let template = json!({"metadata": {"labels": {"env": "prod"}}, "spec": {"nodeSelector": {"no": "node"}, "containers": [container]}});
+    let deployment = json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "broken"},
+        "spec": {"selector": {"matchLabels": {"env": "prod"}}, "template": template}});
+    apply(&env, "broken", &[deployment]).await?;
+
+    let (deployments, pods, vaults) =
+        (("apps/v1", "Deployment"), ("v1", "Pod"), ("fields.example.com/v1", "Vault"));
+    let unseen = "object.spec.template.spec.containers[0].all(key, key != 'env') && object.spec.template.metadata.labels.env == 'prod' \
+                  && object.metadata.annotations.all(key, !key.startsWith('kubectl'))";
+    let applied =
+        "object.metadata.annotations['kubectl.kubernetes.io/last-applied-configuration'].contains('hunter')";
+    let rows = [
+        (
+            "misspelt",
+            deployments,
+            "object.?status.?unavailableReplica.orValue(0) == 0",
+            Invalid,
+            "no field unavailableReplica in status",
+        ),
+        ("correct", deployments, "object.?status.?unavailableReplicas.orValue(0) == 0", Failing, "/broken"),
+        (
+            "in-a-loop",
+            pods,
+            "object.?status.?conditions.orValue([]).all(c, !has(c.reasons))",
+            Invalid,
+            "no field reasons in conditions",
+        ),
+        ("env", pods, "object.spec.containers[0].env[0].value.startsWith('h')", Invalid, "may not read env"),
+        ("applied", deployments, applied, Invalid, "may not read kubectl"),
+        ("unseen", deployments, unseen, Passing, ""),
+        (
+            "custom",
+            vaults,
+            "!has(object.status) || !has(object.status.sealed)",
+            Invalid,
+            "Vault has no field sealed",
+        ),
+        (
+            "open",
+            vaults,
+            "!object.?spec.?any.?thing.hasValue() && object.metadata.name == 'main' && object.kind == 'Vault'",
+            Passing,
+            "",
+        ),
+    ];
+    let checks = rows.map(|(name, (version, kind), expression, ..)| {
+        let objects = json!({"apiVersion": version, "kind": kind, "namespace": env.namespace.name});
+        json!({"name": name, "objects": objects, "expression": expression, "for": "0s"})
+    });
+    let plan = env.plan("plan", with_checks(&a, json!(checks))).await?;
+    for (name, _, _, result, part) in rows {
+        has_result(&plan, name, result, part).await?;
+    }
+    plan.shows("the phase Invalid", TIMEOUT, |status| status.phase == Some(PlanPhase::Invalid)).await?;
+    define(json!({"sealed": {"type": "boolean"}})).await?;
+    has_result(&plan, "custom", Passing, "").await?;
+    plan.delete().await?;
+    env.ensure_untouched(&nodes, &a)
+}
+
 const SAMPLE: Custom =
     Custom { group: "expressions.example.com", kind: "Sample", plural: "samples", scaled: false };
 
@@ -409,7 +493,8 @@ async fn outcome_in_a_check(expression: &str, list: &Value) -> Result<Outcome> {
     let mut command = tokio::process::Command::new(program("drainplan-controller")?);
     command.arg(drainplan::controller::evaluator::ARGUMENT).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut process = command.kill_on_drop(true).spawn()?;
-    let lines = format!("{}\n{list}\n", json!(expression));
+    let schema = json!({"kind": SAMPLE.kind, "root": {}, "definitions": {}});
+    let lines = format!("{}\n{schema}\n{list}\n", json!(expression));
     process.stdin.take().context("no pipe")?.write_all(lines.as_bytes()).await?;
     let output = process.wait_with_output().await?;
     ensure!(output.status.success(), "{expression}: {}", output.status);

@@ -102,8 +102,8 @@ pub(super) async fn start_prometheus(env: &CaseEnv, address: &str, target: Socke
     Ok(command.stderr(std::fs::File::create(dir.join("logs/prometheus.log"))?).kill_on_drop(true).spawn()?)
 }
 
-/// A real Prometheus with an alert rule holds a plan and lets it go on. A wrong query, a huge result, and a server that is down, silent or
-/// answers with HTML each block.
+/// A real Prometheus with an alert rule holds a plan and lets it go on. A wrong query, a misspelt metric, a huge result, and a server that
+/// is down, silent or answers with HTML each block.
 async fn an_alert_holds_a_plan_back(env: CaseEnv) -> Result<()> {
     let [a, b] = env.nodes(["a", "b"], 10).await?;
     let nodes = env.record_nodes().await?;
@@ -135,6 +135,19 @@ async fn an_alert_holds_a_plan_back(env: CaseEnv) -> Result<()> {
     has_result(&faulty, "alerts", CheckResult::Failing, "DiskBroken").await?;
     let wrong = env.plan("wrong", with_checks(&b, json!([{"name": "typo", "query": "up{job=="}]))).await?;
     says(&wrong, &["check typo: Prometheus refuses the query:", "1:8: parse error"]).await?;
+
+    let spellings = json!([
+        {"name": "misspelt", "query": "disk_broken > 1 or disk_brokn > 1 or rate(errors_totl[1m]) > 0"},
+        {"name": "correct", "query": "sum by (job) (disk_broken) > 1 unless on (job) up == 0"},
+        {"name": "rare", "query": "{__name__=~\"disk_errors\"} > 0"},
+    ]);
+    let spellings = env.plan("spellings", with_checks(&b, spellings)).await?;
+    has_result(&spellings, "misspelt", CheckResult::NoObjects, "no series of disk_brokn and errors_totl:")
+        .await?;
+    for name in ["correct", "rare"] {
+        has_result(&spellings, name, CheckResult::Passing, "returns nothing").await?;
+    }
+    spellings.delete().await?;
 
     let sample: Value =
         serde_saphyr::from_str(&std::fs::read_to_string(in_repository("manifests/checks/alerts.yaml"))?)?;

@@ -34,11 +34,11 @@ spec:
   checks:
   - name: ceph
     objects: {apiVersion: ceph.rook.io/v1, kind: CephCluster}
-    # `details` also lists the muted warnings.
+    # `details` also lists the muted warnings. Older versions of Rook lack muteHealthWarning, and `dyn` allows that.
     expression: >-
       object.?status.?ceph.?health.orValue('') == 'HEALTH_OK'
       || (object.?status.?ceph.?health.orValue('') == 'HEALTH_WARN'
       && object.status.ceph.details.all(code, code.startsWith('AUTH_INSECURE_')
-      || object.spec.?healthCheck.?muteHealthWarning[?code].?policy.orValue('') == 'mute'))
+      || dyn(object.spec).?healthCheck.?muteHealthWarning[?code].?policy.orValue('') == 'mute'))
     # Rook asks Ceph only once a minute.
     for: 5m

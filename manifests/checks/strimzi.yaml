@@ -40,7 +40,4 @@ spec:
     # The operator looks at an unchanged cluster only every 2 minutes.
     for: 5m
   - name: kafka-in-sync
-    # An empty result passes, so `absent` blocks if no broker reports this metric.
-    query: >-
-      kafka_server_replicamanager_underreplicatedpartitions > 0
-      or absent(kafka_server_replicamanager_underreplicatedpartitions)
+    query: kafka_server_replicamanager_underreplicatedpartitions > 0

@@ -1,7 +1,8 @@
 //! Runs an expression in a process of its own.
 //!
 //! The CEL crate cannot limit time or memory, and a short expression can ask for any amount of both. So the controller starts its own
-//! program again, with limits. The two exchange lines of JSON: first the expression, then pages of a list. Each line gets a reply.
+//! program again, with limits. The two exchange lines of JSON: first the expression, then the schema of the kind, then pages of
+//! a list. Each line gets a reply.
 
 use std::io::{BufRead as _, Write as _};
 use std::process::Stdio;
@@ -14,6 +15,7 @@ use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 use tokio::sync::Semaphore;
 
 use super::expression::Expression;
+use super::schema::Schema;
 use crate::api::CheckResult;
 use crate::api::words::MAX_NAMES;
 use crate::memory::CheckAnswer;
@@ -48,13 +50,20 @@ pub(super) struct Evaluator {
 impl Evaluator {
     /// Starts a process, and lets it compile the expression.
     pub async fn start(expression: &str) -> Result<Self, CheckAnswer> {
-        let cannot = |error: anyhow::Error| {
-            CheckAnswer::new(CheckResult::Error, format!("cannot start the evaluation: {error:#}"))
-        };
-        let mut evaluator = Self::spawn().map_err(cannot)?;
-        let line = serde_json::to_vec(expression).map_err(|error| cannot(error.into()))?;
-        evaluator.exchange(line).await?.map_err(|why| CheckAnswer::new(CheckResult::Invalid, why))?;
+        let mut evaluator = Self::spawn().map_err(|error| cannot_start(&error))?;
+        evaluator.prepare(&expression).await?;
         Ok(evaluator)
+    }
+
+    /// Compares the fields in the expression with those of the kind. This comes before the first page.
+    pub async fn check_fields(&mut self, schema: &Schema) -> Result<(), CheckAnswer> {
+        self.prepare(schema).await
+    }
+
+    /// Sends a line whose refusal makes the check invalid.
+    async fn prepare(&mut self, value: &impl Serialize) -> Result<(), CheckAnswer> {
+        let line = serde_json::to_vec(value).map_err(|error| cannot_start(&error.into()))?;
+        self.exchange(line).await?.map(drop).map_err(|why| CheckAnswer::new(CheckResult::Invalid, why))
     }
 
     fn spawn() -> anyhow::Result<Self> {
@@ -94,6 +103,10 @@ impl Evaluator {
     }
 }
 
+fn cannot_start(error: &anyhow::Error) -> CheckAnswer {
+    CheckAnswer::new(CheckResult::Error, format!("cannot start the evaluation: {error:#}"))
+}
+
 /// Is the other process: reads the standard input until it ends. The process must have no other thread.
 ///
 /// # Errors
@@ -118,6 +131,11 @@ pub fn serve() -> anyhow::Result<()> {
         Ok(expression) => expression,
         Err(why) => return reply(Err(why)),
     };
+    reply(Ok(Page::default()))?;
+    let schema: Schema = serde_json::from_str(&lines.next().context("no schema")??)?;
+    if let Err(why) = expression.check_fields(&schema) {
+        return reply(Err(why));
+    }
     reply(Ok(Page::default()))?;
     for line in lines {
         // The error of the parser could quote a value.

@@ -1,8 +1,9 @@
 //! What do checks find, and how does a Job run?
 //!
 //! The planner asks by a request, and this folder answers with a plain value. [`objects`] lists the objects of a check, and passes
-//! them to the [`evaluator`]: a process of its own that runs the [`expression`]. [`prometheus`] sends queries. [`jobs`] creates, starts
-//! and reads Jobs, which [`template`] builds and [`job_state`] judges.
+//! them to the [`evaluator`]: a process of its own that runs the [`expression`], after comparing its fields with the [`schema`] of the
+//! kind. [`prometheus`] sends queries, and [`promql`] finds their metrics. [`jobs`] creates, starts and reads Jobs, which [`template`]
+//! builds and [`job_state`] judges.
 
 pub mod evaluator;
 mod expression;
@@ -10,6 +11,8 @@ mod job_state;
 pub(super) mod jobs;
 mod objects;
 mod prometheus;
+mod promql;
+mod schema;
 mod template;
 
 use std::path::PathBuf;
@@ -22,6 +25,7 @@ use kube::Client;
 use crate::api::CheckResult;
 use crate::memory::{CheckAnswer, CheckQuery};
 use prometheus::{Login, Prometheus};
+use schema::Schemas;
 
 /// How long one query may take.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(30);
@@ -43,6 +47,7 @@ pub struct HookOptions {
 #[derive(Clone, Default)]
 pub(super) struct Hooks {
     prometheus: Option<Arc<Prometheus>>,
+    schemas: Schemas,
     pub jobs_namespace: Option<Arc<str>>,
 }
 
@@ -68,14 +73,18 @@ impl Hooks {
         let tenant = options.prometheus_tenant.as_deref();
         let prometheus = options.prometheus_url.map(|url| Prometheus::new(&url, ca_file, login, tenant));
         let prometheus = prometheus.transpose().context("cannot use the flags for Prometheus")?.map(Arc::new);
-        Ok(Self { prometheus, jobs_namespace: options.jobs_namespace.map(Into::into) })
+        Ok(Self {
+            prometheus,
+            schemas: Schemas::default(),
+            jobs_namespace: options.jobs_namespace.map(Into::into),
+        })
     }
 
     /// Answers a query. Each failure is an answer too.
     pub async fn answer(&self, client: &Client, query: &CheckQuery) -> CheckAnswer {
         let answer = async {
             match (query, &self.prometheus) {
-                (CheckQuery::Objects(objects), _) => objects::check(client, objects).await,
+                (CheckQuery::Objects(objects), _) => objects::check(client, &self.schemas, objects).await,
                 (CheckQuery::Query(promql), Some(prometheus)) => prometheus.check(promql).await,
                 (CheckQuery::Query(_), None) => CheckAnswer::new(
                     CheckResult::Invalid,

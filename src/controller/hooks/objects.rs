@@ -7,8 +7,9 @@ use kube::discovery::{self, Scope};
 use kube::{Client, Resource as _};
 
 use super::evaluator::{Evaluator, Page};
+use super::schema::Schemas;
 use crate::api::{CheckResult, syntax};
-use crate::controller::process::error_text::with_causes;
+use crate::controller::process::error_text::{sentence, with_causes};
 use crate::controller::transport::connection::url_path;
 use crate::controller::transport::connection::web::read_body;
 use crate::memory::{CheckAnswer, ObjectsQuery};
@@ -18,9 +19,9 @@ const PAGE_OBJECTS: u32 = 200;
 const PAGE_MEGABYTES: usize = 16;
 
 /// Evaluates the expression for all objects.
-pub async fn check(client: &Client, query: &ObjectsQuery) -> CheckAnswer {
+pub async fn check(client: &Client, schemas: &Schemas, query: &ObjectsQuery) -> CheckAnswer {
     let kind = &query.kind;
-    let Page { objects, failing, named, .. } = match evaluate(client, query).await {
+    let Page { objects, failing, named, .. } = match evaluate(client, schemas, query).await {
         Ok(all) => all,
         Err(verdict) => return verdict,
     };
@@ -52,10 +53,15 @@ fn wanted(query: &ObjectsQuery) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
-async fn evaluate(client: &Client, query: &ObjectsQuery) -> Result<Page, CheckAnswer> {
+async fn evaluate(client: &Client, schemas: &Schemas, query: &ObjectsQuery) -> Result<Page, CheckAnswer> {
     // A wrong expression is reported first, whatever else is missing.
     let mut evaluator = Evaluator::start(&query.expression).await?;
     let resource = resource(client, query).await?;
+    let schema = schemas.read(client, &resource).await.map_err(|error| {
+        let why = format!("cannot read the schema of {}: {}", query.kind, sentence(&error));
+        CheckAnswer::new(CheckResult::Error, why)
+    })?;
+    evaluator.check_fields(&schema).await?;
     let request = Request::new(DynamicObject::url_path(&resource, query.namespace.as_deref()));
     let escaped = |name: &String| name.replace('\\', "\\\\").replace(',', "\\,").replace('=', "\\=");
     let mut params = ListParams {

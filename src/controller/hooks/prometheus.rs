@@ -1,4 +1,4 @@
-//! Checks on Prometheus: an instant query, whose result must be empty.
+//! Checks on Prometheus: an instant query, whose result must be empty although its metrics exist.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -14,6 +14,8 @@ use kube::client::Body;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 
+use super::promql;
+use crate::api::words::list;
 use crate::api::{CheckResult, visible_line};
 use crate::controller::process::error_text::sentence;
 use crate::controller::transport::connection::web::{WebClient, read_body};
@@ -27,6 +29,10 @@ const TENANT: &str = "x-scope-orgid";
 const HINT: &str = "PromQL info:";
 /// How the names of the alerts in `manifests/monitoring` begin.
 const OWN_ALERTS: &str = "Drainplan";
+/// The metrics that Prometheus writes itself, and that have series only while an alert is active.
+const ALERT_METRICS: [&str; 2] = ["ALERTS", "ALERTS_FOR_STATE"];
+/// The label that has the name of a metric without series.
+const ABSENT: &str = "absent_metric";
 
 /// The way to Prometheus, or to a server with the same API.
 pub struct Prometheus {
@@ -130,18 +136,47 @@ impl Prometheus {
         Ok(Self { client: web.client, path, login, tenant })
     }
 
-    /// Sends a query.
+    /// Sends a query. An empty result passes only if its metrics exist, because a misspelt metric returns nothing too.
     pub async fn check(&self, query: &str) -> CheckAnswer {
+        let answer = async {
+            let answer = judge(query, self.ask(query).await?);
+            if answer.result == CheckResult::Passing {
+                self.ensure_metrics(query).await?;
+            }
+            Ok(answer)
+        };
+        answer.await.unwrap_or_else(|refusal| refusal)
+    }
+
+    /// Fails unless each metric of a query has a series now.
+    async fn ensure_metrics(&self, query: &str) -> Result<(), CheckAnswer> {
+        let names = promql::metrics(query).into_iter().filter(|name| !ALERT_METRICS.contains(name));
+        let tests: Vec<String> = names
+            .map(|name| {
+                format!(r#"label_replace(absent({{__name__={name:?}}}), "{ABSENT}", {name:?}, "", "")"#)
+            })
+            .collect();
+        if tests.is_empty() {
+            return Ok(());
+        }
+        let Found { series, gap } = self.ask(&tests.join(" or ")).await?;
+        let absent: Vec<&String> = series.iter().filter_map(|series| series.metric.get(ABSENT)).collect();
+        let Some(first) = absent.first() else { return gap.map_or(Ok(()), Err) };
+        let why = format!(
+            "Prometheus has no series of {}: correct the name, or repair its exporter. If the metric exists only during a problem, \
+             write {{__name__=~{first:?}}}",
+            list(&absent)
+        );
+        Err(CheckAnswer::new(CheckResult::NoObjects, visible_line(&why)))
+    }
+
+    async fn ask(&self, query: &str) -> Result<Found, CheckAnswer> {
         match tokio::time::timeout(TIMEOUT, self.send(query)).await {
-            Ok(Ok((code, body))) => judge(query, code, body.as_deref()),
-            Ok(Err(error)) => CheckAnswer::new(
-                CheckResult::Error,
-                format!("cannot ask the Prometheus of --prometheus-url: {}", sentence(&error)),
-            ),
-            Err(_) => CheckAnswer::new(
-                CheckResult::Error,
-                format!("Prometheus did not answer within {} s", TIMEOUT.as_secs()),
-            ),
+            Ok(Ok((code, body))) => read(code, body.as_deref()),
+            Ok(Err(cause)) => {
+                Err(error(&format!("cannot ask the Prometheus of --prometheus-url: {}", sentence(&cause))))
+            }
+            Err(_) => Err(error(&format!("Prometheus did not answer within {} s", TIMEOUT.as_secs()))),
         }
     }
 
@@ -162,57 +197,72 @@ impl Prometheus {
     }
 }
 
-/// Judges a response. Only an empty and complete result passes. `body` is `None` if it is too large.
-fn judge(query: &str, code: StatusCode, body: Option<&[u8]>) -> CheckAnswer {
-    let error = |why: String| CheckAnswer::new(CheckResult::Error, visible_line(&why));
+/// The result of a query.
+struct Found {
+    series: Vec<Series>,
+    /// The error for an empty result, if series may be missing.
+    gap: Option<CheckAnswer>,
+}
+
+fn error(why: &str) -> CheckAnswer {
+    CheckAnswer::new(CheckResult::Error, visible_line(why))
+}
+
+/// Reads a response. `body` is `None` if it is too large.
+fn read(code: StatusCode, body: Option<&[u8]>) -> Result<Found, CheckAnswer> {
     if [StatusCode::UNAUTHORIZED, StatusCode::FORBIDDEN].contains(&code) {
-        return CheckAnswer::new(
+        return Err(CheckAnswer::new(
             CheckResult::Forbidden,
             format!(
                 "Prometheus answers {code}: check --prometheus-token-file, --prometheus-password-file and --prometheus-tenant"
             ),
-        );
-    }
-    if code.is_redirection() {
-        return error(format!(
-            "Prometheus answers {code}, and redirects are not followed: check --prometheus-url"
         ));
     }
-    let Some(body) = body else {
-        return error(
-            "the response of Prometheus has more than 1 MB: narrow the query, or wrap it in count()"
-                .to_owned(),
-        );
-    };
+    if code.is_redirection() {
+        return Err(error(&format!(
+            "Prometheus answers {code}, and redirects are not followed: check --prometheus-url"
+        )));
+    }
+    let body = body.ok_or_else(|| {
+        error("the response of Prometheus has more than 1 MB: narrow the query, or wrap it in count()")
+    })?;
     let foreign =
-        || error(format!("the server answers {code}, but not as Prometheus does: check --prometheus-url"));
-    let Ok(response) = serde_json::from_slice::<Response>(body) else { return foreign() };
+        || error(&format!("the server answers {code}, but not as Prometheus does: check --prometheus-url"));
+    let response = serde_json::from_slice::<Response>(body).map_err(|_| foreign())?;
     let data = match response.data {
         Some(data) if response.status == "success" && code.is_success() => data,
         _ if response.error_type == "bad_data" => {
-            return CheckAnswer::new(
+            return Err(CheckAnswer::new(
                 CheckResult::Invalid,
                 visible_line(&format!("Prometheus refuses the query: {}", response.error)),
-            );
+            ));
         }
-        _ if response.error.is_empty() => return foreign(),
-        _ => return error(format!("Prometheus answers {code}: {}", response.error)),
+        _ if response.error.is_empty() => return Err(foreign()),
+        _ => return Err(error(&format!("Prometheus answers {code}: {}", response.error))),
     };
     if ["scalar", "string"].contains(&data.result_type.as_str()) {
-        return CheckAnswer::new(
+        return Err(CheckAnswer::new(
             CheckResult::Invalid,
             "the query returns a single value, which is never empty: write a filter such as up == 0",
-        );
+        ));
     }
-    let Ok(mut series) = serde_json::from_value::<Vec<Series>>(data.result) else { return foreign() };
+    let series = serde_json::from_value(data.result).map_err(|_| foreign())?;
+    let gap = if response.is_partial {
+        Some(error("the result is empty, but incomplete: the server marks it as partial (isPartial)"))
+    } else {
+        let warning = response.warnings.iter().flatten().find(|warning| !warning.starts_with(HINT));
+        warning.map(|warning| error(&format!("the result is empty, but may be incomplete: {warning}")))
+    };
+    Ok(Found { series, gap })
+}
+
+/// Judges a result. Only an empty and complete one passes.
+fn judge(query: &str, Found { mut series, gap }: Found) -> CheckAnswer {
     let has_any = !series.is_empty();
     series.retain(|series| !is_own_alert(query, series));
-    match response.warnings.iter().flatten().find(|warning| !warning.starts_with(HINT)) {
+    match gap {
         _ if !series.is_empty() => CheckAnswer::new(CheckResult::Failing, visible_line(&returned(&series))),
-        _ if response.is_partial => error(
-            "the result is empty, but incomplete: the server marks it as partial (isPartial)".to_owned(),
-        ),
-        Some(warning) => error(format!("the result is empty, but may be incomplete: {warning}")),
+        Some(error) => error,
         None if has_any => {
             CheckAnswer::new(CheckResult::Passing, "the query returns only alerts of drainplan")
         }
@@ -311,6 +361,33 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn an_empty_result_passes_only_if_its_metrics_exist() {
+        use CheckResult::{Error, NoObjects, Passing};
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("http://{}", listener.local_addr().unwrap());
+        let routes = Router::new().fallback(async |form: String| {
+            let absent =
+                ["typo", "ALERTS"].into_iter().find(|name| form.contains("absent") && form.contains(name));
+            let series = Vec::from_iter(absent.map(|name| serde_json::json!({"metric": {ABSENT: name}})));
+            let is_partial = form.contains("absent") && form.contains("remote");
+            let data = serde_json::json!({"resultType": "vector", "result": series});
+            serde_json::json!({"status": "success", "data": data, "isPartial": is_partial}).to_string()
+        });
+        tokio::spawn(axum::serve(listener, routes).into_future());
+        let prometheus = Prometheus::new(&url, None, None, None).unwrap();
+        for (query, result, part) in [
+            ("up == 0 or rate(typo[5m]) > 0", NoObjects, "no series of typo:"),
+            ("remote > 0", Error, "isPartial"),
+            (r#"up{job="typo"} == 0"#, Passing, ""),
+            (r#"{__name__=~"typo"} > 0"#, Passing, ""),
+            (r#"ALERTS{severity="critical"} or up == 0"#, Passing, ""),
+        ] {
+            let verdict = prometheus.check(query).await;
+            assert!(verdict.result == result && verdict.message.contains(part), "{query}: {verdict:?}");
+        }
+    }
+
+    #[tokio::test]
     async fn keeps_the_prefix_and_the_parameters_of_the_address() {
         let (url, mut requests) = serve(format!("{{{EMPTY}}}")).await;
         for (rest, expected) in [
@@ -319,7 +396,7 @@ mod tests {
             ("/select/0/?extra_label=a%3Db&path=/", "/select/0/api/v1/query?extra_label=a%3Db&path=/"),
         ] {
             let verdict =
-                Prometheus::new(&format!("{url}{rest}"), None, None, None).unwrap().check("up").await;
+                Prometheus::new(&format!("{url}{rest}"), None, None, None).unwrap().check("ALERTS").await;
             assert_eq!(verdict.result, CheckResult::Passing, "{rest}: {verdict:?}");
             let request = requests.recv().await.unwrap();
             assert_eq!(request.uri, expected);
@@ -334,18 +411,18 @@ mod tests {
         let password = File::new("password", "a:b \r\n");
         let prometheus = Prometheus::new(&url, None, Some(basic(&username, &password)), Some("a|b")).unwrap();
         for expected in ["ops:a:b ", "ops:renewed"] {
-            assert_eq!(prometheus.check("up").await.result, CheckResult::Passing);
+            assert_eq!(prometheus.check("ALERTS").await.result, CheckResult::Passing);
             let headers = requests.recv().await.unwrap().headers;
             assert_eq!(headers["X-Scope-OrgID"], "a|b");
             assert_eq!(headers[AUTHORIZATION], format!("Basic {}", STANDARD.encode(expected)));
             std::fs::write(&password.0, "renewed").unwrap();
         }
         std::fs::write(&password.0, "hunter2\nhunter2").unwrap();
-        let verdict = prometheus.check("up").await;
+        let verdict = prometheus.check("ALERTS").await;
         assert!(verdict.result == CheckResult::Error && !verdict.message.contains("hunter"), "{verdict:?}");
 
         let token = File::new("token", "\u{feff}abc\n");
-        Prometheus::new(&url, None, Some(Login::Token(token.0.clone())), None).unwrap().check("up").await;
+        Prometheus::new(&url, None, Some(Login::Token(token.0.clone())), None).unwrap().check("ALERTS").await;
         assert_eq!(requests.recv().await.unwrap().headers[AUTHORIZATION], "Bearer abc");
     }
 
@@ -390,7 +467,8 @@ mod tests {
             (400, refusal("bad_data"), Invalid, "1:3: why"),
             (503, refusal("timeout"), Error, "1:3: why"),
         ] {
-            let verdict = judge("up", StatusCode::from_u16(code).unwrap(), Some(body.as_bytes()));
+            let found = read(StatusCode::from_u16(code).unwrap(), Some(body.as_bytes()));
+            let verdict = found.map_or_else(|refusal| refusal, |found| judge("up", found));
             assert!(verdict.result == result && verdict.message.contains(part), "{body}: {verdict:?}");
         }
     }
@@ -412,7 +490,7 @@ mod tests {
                 alerts.iter().map(|name| serde_json::json!({"metric": {"alertname": name}})).collect();
             let body =
                 serde_json::json!({"status": "success", "data": {"resultType": "vector", "result": series}});
-            let answer = judge(query, StatusCode::OK, Some(body.to_string().as_bytes()));
+            let answer = judge(query, read(StatusCode::OK, Some(body.to_string().as_bytes())).unwrap());
             assert_eq!(answer.result, result, "{query} {alerts:?}");
         }
     }

@@ -24,8 +24,8 @@ pub struct Check {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 1024))]
     pub expression: Option<String>,
-    /// A PromQL query, such as up == 0. The check passes while the query returns nothing. The controller needs the flag
-    /// --prometheus-url.
+    /// A PromQL query, such as up == 0. The check passes while the query returns nothing, and its metrics exist. The controller
+    /// needs the flag --prometheus-url.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 2048))]
     pub query: Option<String>,
@@ -92,7 +92,7 @@ pub enum CheckResult {
     Passing,
     /// The expression is not true for an object, or the query returns something.
     Failing,
-    /// No object matches, or the cluster does not know the kind.
+    /// No object matches, the cluster does not know the kind, or Prometheus has no series of a metric.
     NoObjects,
     /// The controller lacks the RBAC right to list the objects, or Prometheus denies access.
     Forbidden,

@@ -1,23 +1,28 @@
 //! The CEL expression of a check. No message of this folder has a value of an object.
 //!
 //! [`checker`] refuses what the API server refuses in an admission policy, with the signatures in [`types`]. [`functions`] and
-//! [`time`] add to the CEL crate. `docs/reference/checks.md` lists the differences that remain.
+//! [`time`] add to the CEL crate. `docs/reference/checks.md` lists the differences that remain. [`fields`] refuses the fields that
+//! the kind lacks, and those that are [`hidden`].
 
 mod checker;
+mod fields;
 mod functions;
+mod hidden;
 mod time;
 mod types;
 
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use cel::{Context, DeclarationError, Env, ExecutionError, IdedExpr, Value};
+use cel::{Context, DeclarationError, Env, ExecutionError, IdedExpr, Program, Value};
 
+use super::schema::Schema;
 use checker::{Mistake, VARIABLE};
 
 /// An expression that is ready to be evaluated.
 pub struct Expression {
     env: Arc<Env>,
+    parsed: Program,
     checked: IdedExpr,
     source: String,
 }
@@ -36,15 +41,21 @@ impl Expression {
         {
             return Err(wrong(position(source, offset), "write exists_one, with one variable"));
         }
-        let offset = |id| program.source_info().offset_for(id).map_or(0, |(start, _)| start as usize);
         let mut checked = program.expression().clone();
         checker::check(&mut checked, &Context::with_env(Arc::clone(&env)))
-            .map_err(|Mistake { id, why }| wrong(position(source, offset(id)), &why))?;
-        Ok(Self { env, checked, source: source.to_owned() })
+            .map_err(|mistake| located(&mistake, &program, source))?;
+        Ok(Self { env, parsed: program, checked, source: source.to_owned() })
+    }
+
+    /// Checks that the kind has each field of the expression, and that none is hidden. The error has the position.
+    pub fn check_fields(&self, schema: &Schema) -> Result<(), String> {
+        fields::check(self.parsed.expression(), schema)
+            .map_err(|mistake| located(&mistake, &self.parsed, &self.source))
     }
 
     /// Returns whether the expression is true for an object, or why nobody can say.
-    pub fn holds_for(&self, object: serde_json::Value) -> Result<bool, String> {
+    pub fn holds_for(&self, mut object: serde_json::Value) -> Result<bool, String> {
+        hidden::remove(VARIABLE, &mut object);
         let mut context = Context::with_env(Arc::clone(&self.env));
         context.add_variable_from_value(VARIABLE, value_of(object));
         let mismatch = functions::add_comparisons(&mut context).map_err(|error| error.to_string())?;
@@ -85,6 +96,12 @@ fn environment() -> Result<Env, DeclarationError> {
     env.add_extension(functions::extension)?;
     env.add_extension(time::extension)?;
     Ok(env)
+}
+
+/// Returns the message for a mistake, with its position.
+fn located(mistake: &Mistake, program: &Program, source: &str) -> String {
+    let offset = program.source_info().offset_for(mistake.id).map_or(0, |(start, _)| start as usize);
+    wrong(position(source, offset), &mistake.why)
 }
 
 /// Returns the line and the column of a byte, counted from 1.

@@ -35,7 +35,7 @@ pub fn checks_failing(first: &CheckStatus, others: &[&CheckStatus]) -> Message {
     let verb = match first.result {
         CheckResult::Passing => "passes",
         CheckResult::Failing => "fails",
-        CheckResult::NoObjects => "finds no object",
+        CheckResult::NoObjects => "finds nothing to test",
         CheckResult::Forbidden => "lacks a permission",
         CheckResult::Error => "has an error",
         CheckResult::Invalid => "is invalid",
