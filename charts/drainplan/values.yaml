@@ -79,7 +79,7 @@ crds:
 # Create the Secrets and the ConfigMap first, in the namespace of the release. The controller's pods do not start without them.
 # New credentials need no restart.
 prometheus:
-  # For example http://prometheus-operated.monitoring.svc:9090. The URL may have a path prefix and parameters. Redirects are not followed.
+  # For example http://prometheus-operated.monitoring.svc:9090. The URL may have a path prefix and parameters, but no password. Redirects are not followed.
   url: ""
   # The tenant of Mimir or Cortex, for the header X-Scope-OrgID.
   tenant: ""

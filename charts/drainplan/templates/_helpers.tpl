@@ -149,6 +149,10 @@
 {{- $pod := index . 1 }}
 {{- $container := index $pod.containers 0 }}
 {{- with $prometheus.url }}
+{{- /* The error for a pattern in values.schema.json would repeat the password. */}}
+{{- if not (regexMatch `^https?://(\[[^@/\s]+\]|[^:@/?\s]+)(:\d+)?([/?]\S*)?$` .) }}
+{{- fail "prometheus.url must look like http://HOST:PORT or https://HOST/PATH, without a user name or password: put these into the Secret of prometheus.basicAuth" }}
+{{- end }}
 {{- $_ := set $container "args" (append $container.args (print "--prometheus-url=" .)) }}
 {{- end }}
 {{- with $prometheus.tenant }}
@@ -201,6 +205,9 @@
 {{- $address := dict "name" "HTTPS_PROXY" }}
 {{- if $proxy.secret }}
 {{- $_ := set $address "valueFrom" (dict "secretKeyRef" (dict "name" $proxy.secret "key" ($proxy.key | default "url"))) }}
+{{- else if not (regexMatch `^(https?|socks5h?)://[^@/\s]+/?$` $proxy.url) }}
+{{- /* The error for a pattern in values.schema.json would repeat the password. */}}
+{{- fail "proxy.url must look like http://HOST:PORT, without a user name or password: put an address with these into the Secret of proxy.secret" }}
 {{- else }}
 {{- $_ := set $address "value" $proxy.url }}
 {{- end }}
