@@ -285,8 +285,8 @@ spec:
                         rule: "!(self.apiVersion == 'v1' && self.kind in ['Secret', 'ConfigMap'])"
                     query:
                       description: |-
-                        A PromQL query, such as up == 0. The check passes while the query returns nothing. The controller needs the flag
-                        --prometheus-url.
+                        A PromQL query, such as up == 0. The check passes while the query returns nothing, and its metrics exist. The controller
+                        needs the flag --prometheus-url.
                       maxLength: 2048
                       minLength: 1
                       type: string
@@ -1206,6 +1206,7 @@ spec:
                       description: |-
                         When the window opens, as five cron fields like in a CronJob: minute, hour, day of month, month and day of week. For
                         example, 0 22 * * SAT is each Saturday at 22:00. SAT#1 is the first Saturday of the month, and SAT#L is the last Saturday.
+                        One of the two day fields must have a star.
                       maxLength: 100
                       type: string
                       x-kubernetes-validations:
@@ -1382,6 +1383,10 @@ spec:
               rule: "!has(self.afterDrain) || !has(self.afterDrain.leaveLoadBalancers) || !self.afterDrain.leaveLoadBalancers.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.afterDrain.leaveLoadBalancers) < (has(self.timeouts) && has(self.timeouts.maintenance) && self.timeouts.maintenance.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.maintenance) : has(self.timeouts) && has(self.timeouts.handOff) && self.timeouts.handOff.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.handOff) : duration('1h'))"
             - message: "atMost of a rule is a part of timeouts.node, and the eviction follows it: set a longer timeouts.node, or a shorter atMost in pods.rules"
               rule: "!has(self.pods) || !has(self.pods.rules) || self.pods.rules.all(r, !has(r.atMost) || !r.atMost.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(r.atMost) < (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.node) : duration('15m')))"
+            - fieldPath: .windows
+              messageExpression: "self.windows.map(w, w.schedule.matches(r'^\\s*(\\S+\\s+){2}[^*?\\s]+\\s+\\S+\\s+[^*?\\s]+\\s*$') && !(oldSelf.hasValue() && has(oldSelf.value().windows) && oldSelf.value().windows.exists(old, old.schedule == w.schedule)), 'the schedule \"%s\" restricts both the day of the month and the day of the week, and cron takes the days of either field: you probably mean \"%s %s * %s %s#%s\". Write two windows if you mean both'.format([w.schedule, w.schedule.findAll(r'\\S+')[0], w.schedule.findAll(r'\\S+')[1], w.schedule.findAll(r'\\S+')[3], w.schedule.find(r'\\S+\\s*$').find(r'^\\w*'), w.schedule.matches(r'^\\s*(\\S+\\s+){2}(2[2-9]|3)\\S*-31\\s') ? 'L' : w.schedule.matches(r'^\\s*(\\S+\\s+){2}(0?[89]|1[0-4])\\b') ? '2' : w.schedule.matches(r'^\\s*(\\S+\\s+){2}(1[5-9]|2[01])\\b') ? '3' : w.schedule.matches(r'^\\s*(\\S+\\s+){2}[23]\\d') ? '4' : '1']))[0]"
+              optionalOldSelf: true
+              rule: "!has(self.windows) || !self.windows.exists(w, w.schedule.matches(r'^\\s*(\\S+\\s+){2}[^*?\\s]+\\s+\\S+\\s+[^*?\\s]+\\s*$') && !(oldSelf.hasValue() && has(oldSelf.value().windows) && oldSelf.value().windows.exists(old, old.schedule == w.schedule)))"
             - message: "repeat: EachWindow needs windows"
               rule: "!has(self.repeat) || self.repeat != 'EachWindow' || (has(self.windows) && size(self.windows) > 0)"
             - message: "repeat: EachWindow drains the same nodes in each run: set afterDrain.then: Uncordon"
@@ -1516,7 +1521,7 @@ spec:
                         Possible enum values:
                          - `Passing`: The expression is true for all objects, or the query returns nothing.
                          - `Failing`: The expression is not true for an object, or the query returns something.
-                         - `NoObjects`: No object matches, or the cluster does not know the kind.
+                         - `NoObjects`: No object matches, the cluster does not know the kind, or Prometheus has no series of a metric.
                          - `Forbidden`: The controller lacks the RBAC right to list the objects, or Prometheus denies access.
                          - `Error`: The check could not be evaluated.
                          - `Invalid`: The expression or the query is wrong.

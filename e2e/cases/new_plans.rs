@@ -133,20 +133,18 @@ async fn watch_of_a_deleted_plan_exits_with_3(env: CaseEnv) -> Result<()> {
     Ok(())
 }
 
-/// `0 22 1-7 * SAT` and `maxConcurrentNodes: 500` give warnings, which end with `SAT#1` and 200. `drain --concurrency 500` warns too.
+/// `maxConcurrentNodes: 500` gives a warning, which ends with 200. `drain --concurrency 500` warns too.
 async fn warns_of_a_spec_that_means_something_else(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 10).await?;
-    let windows = |schedule: &str| json!([{"schedule": schedule, "duration": "6h"}]);
     let mut spec = over(&nodes, "2m", "Uncordon");
-    let more = json!({"preflightOnly": true, "pace": {"maxConcurrentNodes": 500}, "windows": windows("0 22 1-7 * SAT")});
+    let more = json!({"preflightOnly": true, "pace": {"maxConcurrentNodes": 500}});
     json_patch::merge(&mut spec, &more);
     let plan = env.plan("plan", spec).await?;
-    let warnings =
-        ["for the first Saturday write \"0 22 * * SAT#1\"", "is 500, but a plan has at most 200 nodes"];
+    let warnings = ["is 500, but a plan has at most 200 nodes"];
     says(&plan, &warnings).await?;
     answers(&env, &format!("status {}", plan.name), 0, &warnings).await?;
 
-    plan.change(json!({"pace": {"maxConcurrentNodes": 200}, "windows": windows("0 22 * * SAT#1")})).await?;
+    plan.change(json!({"pace": {"maxConcurrentNodes": 200}})).await?;
     let is_corrected = |status: &drainplan::api::DrainPlanStatus| {
         status.observed_generation == Some(2)
             && status.phase == Some(PlanPhase::Checked)

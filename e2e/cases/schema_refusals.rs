@@ -379,6 +379,15 @@ fn wrong_windows() -> Vec<Wrong> {
     for schedule in ["", "@reboot", "0 22 * *", "0 22 * * SAT *", "0 22 5#2 * *", "TZ=UTC 22 * * *"] {
         table.push(wrong(window(json!({"schedule": schedule})), FIELDS));
     }
+    for (schedule, meant) in [
+        ("0 22 1-7 * SAT", "0 22 * * SAT#1"),
+        (" 30  3 8-14 1,7 2 ", "30 3 * 1,7 2#2"),
+        ("0 0 15,16,17 * mon-fri", "0 0 * * mon#3"),
+        ("0 0 22-28 * 7", "0 0 * * 7#4"),
+        ("0 0 25-31 * SUN", "0 0 * * SUN#L"),
+    ] {
+        table.push(wrong(window(json!({"schedule": schedule})), &format!("you probably mean \"{meant}\"")));
+    }
     for zone in ["", "Europe Berlin", "../etc", "+01:00", "Europe/", "Europe/Berln", "Local"] {
         table.push(wrong(window(json!({"timeZone": zone})), ZONE));
     }

@@ -26,6 +26,7 @@ pub fn cases() -> Vec<Case> {
         shared!(508, a_restored_plan_stays_ended),
         // Earlier cases leave control-plane nodes behind.
         own!(509, no_kubelet_gets_ahead_of_the_api_server),
+        own!(512, a_stored_schedule_with_two_day_fields_starts_no_node),
     ]
 }
 
@@ -138,6 +139,50 @@ async fn recovers_when_the_crd_is_deleted(env: CaseEnv) -> Result<()> {
     controller.says("/readyz", "HTTP/1.1 200", TIMEOUT).await?;
     let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}
+
+/// Two plans are stored with `1-31 * SAT` under an earlier CRD. Today's CRD refuses that schedule in a new plan, but these plans get a status
+/// that says what to write, and start no node. One of them is corrected and completes, and the other one is changed and deleted.
+async fn a_stored_schedule_with_two_day_fields_starts_no_node(env: CaseEnv) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    let nodes = env.nodes(["a"], 10).await?;
+    let watched = env.record_nodes().await?;
+    // In cron this window is always open.
+    let mut spec = over(&nodes, "15m", "Uncordon");
+    spec["windows"] = json!([{"schedule": "0 * 1-31 * SAT", "duration": "2h"}]);
+    let plans: Api<DrainPlan> = Api::all(env.client());
+    let create = async |name: &str, dry_run: bool| {
+        let plan =
+            DrainPlan::new(name, serde_json::from_value(spec.clone()).map_err(kube::Error::SerdeError)?);
+        plans.create(&PostParams { dry_run, ..PostParams::default() }, &plan).await
+    };
+    env.installation.kill_controller().await?;
+    let old = harness::in_repository("e2e/released/4b8324a2/crd.yaml").display().to_string();
+    testbed.kubectl(&["replace", "-f", &old]).await?;
+    for name in ["corrected", "deleted"] {
+        in_effect::acceptance(|| async { Ok(create(name, false).await.map(drop)?) }).await?;
+    }
+    testbed
+        .kubectl(&["replace", "-f", &harness::in_repository("crds/drainplan.yaml").display().to_string()])
+        .await?;
+    in_effect::refusal("you probably mean \"0 * * * SAT#1\"", || create("new", true)).await?;
+    env.installation.controller.start().await?;
+
+    let corrected = PlanRun::watch(env.client(), "corrected").await?;
+    let deleted = PlanRun::watch(env.client(), "deleted").await?;
+    for plan in [&corrected, &deleted] {
+        says(plan, &["for the first Saturday write \"0 * * * SAT#1\""]).await?;
+    }
+    let (_, shown) = plugin(&env, "status deleted").await?;
+    ensure!(shown.contains("SAT#1"), "{shown}");
+    let longer = json!({"windows": [{"schedule": "0 * 1-31 * SAT", "duration": "3h"}]});
+    deleted.change(longer).await?;
+    deleted.shows("the new spec", TIMEOUT, |status| status.observed_generation == Some(2)).await?;
+    deleted.delete().await?;
+    env.ensure_untouched(&watched, &nodes[0])?;
+
+    corrected.change(json!({"windows": [{"schedule": "0 * 1-31 * *", "duration": "2h"}]})).await?;
+    corrected.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
 }
 
 /// The CRD of the last release is applied during a run. The node in progress is finished, and no other one starts. `status`, an Event

@@ -49,10 +49,39 @@ fn create_warns_of_a_spec_that_means_something_else() {
         assert_eq!(ended.code, Some(0), "{ended:#?}");
         ended.stderr
     };
-    let window = |schedule| warnings(&["--window", schedule, "--window-duration=6h"]);
-    assert!(window("0 22 1-7 * SAT").contains("for the first Saturday write \"0 22 * * SAT#1\""));
     assert!(warnings(&["--concurrency=201"]).contains("at most 200 nodes"));
-    assert_eq!([window("0 22 * * SAT#1"), warnings(&["--concurrency=200"])], ["", ""]);
+    assert_eq!(warnings(&["--concurrency=200"]), "");
+}
+
+#[test]
+fn each_command_refuses_a_schedule_with_two_day_fields() {
+    let home = Home::new("two-day-fields");
+    let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a", "uid": "a"},
+        "status": {"conditions": [{"type": "Ready", "status": "True"}]}});
+    let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+        "metadata": {"namespace": "t", "name": "web", "uid": "web"},
+        "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "web"}}}});
+    let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "t", "name": "done", "uid": "done"},
+        "spec": {"nodeName": "a"}, "status": {"phase": "Succeeded"}});
+    home.write("cluster.json", &list(&[node, budget, pod]));
+    let commands = |schedule: &str| {
+        let spec = json!({"nodes": {"names": ["a"]}, "afterDrain": {"then": "Uncordon"},
+            "windows": [{"schedule": schedule, "duration": "6h"}]});
+        let plan = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "a"}, "spec": spec});
+        home.write("plan.json", &plan);
+        let create = ["create", "a", "-l", "pool=a", "--then=Uncordon", "--dry-run", "--window-duration=6h"];
+        [
+            home.plugin(&[&create[..], &["--window", schedule]].concat()),
+            home.plugin(&["windows", "-f", "plan.json"]),
+            home.plugin(&["forecast", "--from", "cluster.json", "-f", "plan.json"]),
+        ]
+    };
+    for ended in commands("0 22 1-7 * SAT") {
+        ended.fails_with("for the first Saturday write \"0 22 * * SAT#1\"");
+    }
+    for ended in commands("0 22 * * SAT#1") {
+        assert_eq!(ended.code, Some(0), "{ended:#?}");
+    }
 }
 
 #[test]

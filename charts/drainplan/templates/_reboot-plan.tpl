@@ -62,6 +62,14 @@ spec:
 {{- if not (regexMatch $pattern (.schedule | default "")) }}
 {{- fail (printf "reboot.plan.spec.windows: the schedule %q %s" (.schedule | default "") $cron.message) }}
 {{- end }}
+{{- $parts := regexFindAll `\S+` .schedule -1 }}
+{{- if and (eq (len $parts) 5) (not (regexMatch `[*?]` (print (index $parts 2) (index $parts 4)))) }}
+{{- $day := regexFind `^\d+` (index $parts 2) | atoi }}
+{{- $week := ternary "L" (div (add $day 6) 7 | min 4 | max 1) (and (ge $day 22) (hasSuffix "-31" (index $parts 2))) }}
+{{- $meant := printf "%s %s * %s %s#%v" (index $parts 0) (index $parts 1) (index $parts 3) (regexFind `^\w*` (index $parts 4)) $week }}
+{{- $why := "restricts both the day of the month and the day of the week, and cron takes the days of either field" }}
+{{- fail (printf "reboot.plan.spec.windows: the schedule %q %s: you probably mean %q. Write two windows if you mean both" .schedule $why $meant) }}
+{{- end }}
 {{- if and .timeZone (not (contains (squote (lower .timeZone)) $check.rule)) }}
 {{- fail (printf "reboot.plan.spec.windows: the timeZone %q %s" .timeZone $check.message) }}
 {{- end }}

@@ -26,9 +26,6 @@ pub struct WindowsReport {
     /// Why the API server refuses the plan.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     problems: Vec<String>,
-    /// Which windows probably open more often than meant.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    warnings: Vec<String>,
     #[serde(skip)]
     never: bool,
 }
@@ -64,7 +61,6 @@ pub fn report(plan: &DrainPlan, at: Timestamp, next: usize) -> anyhow::Result<Wi
         closes_at: open.and_then(|open| open.closes),
         upcoming,
         problems: problems(plan),
-        warnings: Calendar::warnings(&plan.spec).collect(),
         never: first.is_none(),
     })
 }
@@ -121,9 +117,6 @@ pub fn table(plan: &DrainPlan, report: &WindowsReport, at: Timestamp, layout: &L
     }
     for problem in &report.problems {
         table.sentence(problem);
-    }
-    for warning in &report.warnings {
-        table.sentence(&format!("Warning: {warning}."));
     }
     format!("{now}\n{}", table.render())
 }

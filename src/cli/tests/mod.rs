@@ -346,21 +346,6 @@ fn lists_the_windows_of_a_plan() {
 }
 
 #[test]
-fn windows_warns_of_two_day_fields() {
-    let text = "apiVersion: drainplan.dev/v1alpha1\nkind: DrainPlan\nmetadata: {name: night}\nspec: {nodes: {names: [a]}, \
-                windows: [{schedule: 0 22 1-7 * SAT, duration: 6h}]}\n";
-    let plan = only_plan("plan.yaml", text).unwrap();
-    let report = windows::report(&plan, NOW, 2).unwrap();
-    assert!(
-        windows::table(&plan, &report, NOW, &layout(300))
-            .contains("for the first Saturday write \"0 22 * * SAT#1\"")
-    );
-    let report = serde_json::to_value(report).unwrap();
-    assert!(report["warnings"][0].as_str().unwrap().contains("SAT#1"));
-    assert_eq!(report["upcoming"][1]["opens"], "2026-12-02T22:00:00Z", "a Wednesday, as in cron");
-}
-
-#[test]
 fn fails_for_a_plan_that_the_api_server_refuses() {
     let file = std::env::temp_dir().join(format!("drainplan-refused-{}.yaml", std::process::id()));
     let exit = |duration: &str| {

@@ -396,9 +396,6 @@ reasons! {
         WasKeptCordoned,
         /// A node has rebooted more than once in one maintenance. Check that only one tool reboots it, and that it does not crash.
         RebootedAgain,
-        /// A schedule such as `0 22 1-7 * SAT` opens on the days 1 to 7, and also on every Saturday. For the first Saturday, write
-        /// `0 22 * * SAT#1`. See docs/reference/windows.md#rules-for-schedules.
-        ScheduleMatchesEitherDay,
         /// `pace.maxConcurrentNodes` allows more than 200 nodes, or more than the controller does. See
         /// docs/reference/chart.md#the-limit-of-cordoned-nodes.
         ConcurrencyLimited,
@@ -456,7 +453,7 @@ reasons! {
         /// The annotation `drainplan.dev/maintenance` of a node is unreadable, or longer than 32 KiB. Check the node, and remove
         /// the annotation.
         RecordUnreadable,
-        /// A check of a waiting plan finds no object, may not read its objects, or has failed for ten minutes.
+        /// A check of a waiting plan finds no object or metric, may not read its objects, or has failed for ten minutes.
         CheckCannotPass,
         /// No selected node has the label in `pace.topologyKey`.
         UnknownTopologyKey,
@@ -534,8 +531,7 @@ impl WarningReason {
     pub fn is_of_present(self) -> bool {
         matches!(
             self,
-            Self::ScheduleMatchesEitherDay
-                | Self::ConcurrencyLimited
+            Self::ConcurrencyLimited
                 | Self::NeedRemains
                 | Self::NoSignalLimit
                 | Self::FailurePassedOver

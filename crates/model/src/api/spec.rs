@@ -69,6 +69,7 @@ use super::{
         (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') \
         ? duration(self.timeouts.node) : duration('15m')))")
     .message("atMost of a rule is a part of timeouts.node, and the eviction follows it: set a longer timeouts.node, or a shorter atMost in pods.rules"))]
+#[x_kube(validation = super::window::one_day_field())]
 #[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'EachWindow' || (has(self.windows) && size(self.windows) > 0)")
     .message("repeat: EachWindow needs windows"))]
 #[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'EachWindow' || \

@@ -7,6 +7,7 @@ use jiff::tz::{TimeZone, TimeZoneDatabase};
 use jiff::{Timestamp, ToSpan as _};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::KubeSchema;
+use kube::core::{Message, Rule};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
 
@@ -18,6 +19,7 @@ use super::PlanDuration;
 pub struct Window {
     /// When the window opens, as five cron fields like in a CronJob: minute, hour, day of month, month and day of week. For
     /// example, 0 22 * * SAT is each Saturday at 22:00. SAT#1 is the first Saturday of the month, and SAT#L is the last Saturday.
+    /// One of the two day fields must have a star.
     #[schemars(length(max = 100))]
     #[x_kube(validation = Rule::new(r"self.matches('^\\s*(([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+|@(hourly|daily|midnight|weekly|monthly|yearly|annually))\\s*$')")
         .message("must be five cron fields (minute, hour, day of month, month, day of week), such as 0 22 * * SAT"))]
@@ -39,6 +41,34 @@ impl Window {
         let name = self.time_zone.as_deref().filter(|name| !name.eq_ignore_ascii_case("UTC"))?;
         TimeZoneDatabase::bundled().get(name).ok()
     }
+}
+
+/// Returns the rule of the spec that refuses a schedule with two day fields, such as `0 22 1-7 * SAT`.
+///
+/// The rule accepts a schedule that is already stored. Some API servers also apply it to each write of the status.
+pub(super) fn one_day_field() -> Rule {
+    let third_field = |pattern: &str| format!(r"w.schedule.matches(r'^\s*(\S+\s+){{2}}{pattern}')");
+    let has_both = third_field(r"[^*?\s]+\s+\S+\s+[^*?\s]+\s*$");
+    // The API server gives no optional `oldSelf` to the expression for a message.
+    let is_stored = "oldSelf.hasValue() && has(oldSelf.value().windows) && \
+                     oldSelf.value().windows.exists(old, old.schedule == w.schedule)";
+    let weeks = [
+        (r"(2[2-9]|3)\S*-31\s", 'L'),
+        (r"(0?[89]|1[0-4])\b", '2'),
+        (r"(1[5-9]|2[01])\b", '3'),
+        (r"[23]\d", '4'),
+    ];
+    let week = weeks.map(|(days, week)| format!("{} ? '{week}' : ", third_field(days))).concat();
+    let [minute, hour, month] = [0, 1, 3].map(|field| format!(r"w.schedule.findAll(r'\S+')[{field}]"));
+    let weekday = r"w.schedule.find(r'\S+\s*$').find(r'^\w*')";
+    let text = r#"the schedule "%s" restricts both the day of the month and the day of the week, and cron takes the days of either field: you probably mean "%s %s * %s %s#%s". Write two windows if you mean both"#;
+    let message = format!(
+        "self.windows.map(w, {has_both}, '{text}'.format([w.schedule, {minute}, {hour}, {month}, {weekday}, {week}'1']))[0]"
+    );
+    Rule::new(format!("!has(self.windows) || !self.windows.exists(w, {has_both} && !({is_stored}))"))
+        .optional_old_self(true)
+        .field_path(".windows")
+        .message(Message::Expression(message))
 }
 
 /// Returns the CEL expression for "the programs know this time zone".

@@ -27,7 +27,7 @@ use crate::forecast::upgrade::Changes as UpgradeChanges;
 use crate::forecast::{
     Assumptions, Forecast, NotChecked, Progress, Question, forecast_on, lay_over, new_plan, page,
 };
-use crate::planner::Settings;
+use crate::planner::{Calendar, Settings};
 use text::{advice, first_answer};
 
 /// The name of a plan from flags.
@@ -170,7 +170,9 @@ impl Subject {
     }
 
     fn parse(file: &str, text: &str) -> anyhow::Result<Self> {
-        Ok(Self::New(Box::new(only_plan(file, text)?), objects(file, text)?))
+        let plan = only_plan(file, text)?;
+        Calendar::of(&plan.spec).map_err(|problem| anyhow!("{file}: {problem}"))?;
+        Ok(Self::New(Box::new(plan), objects(file, text)?))
     }
 }
 

@@ -200,9 +200,12 @@ impl<'a> PlanDraft<'a> {
         })
     }
 
-    /// Whether nodes that are being drained must be uncordoned, because the window has closed.
+    /// Whether nodes that are being drained must be uncordoned, because the window has closed. Windows that are invalid or never
+    /// open stall the plan, so it cannot finish these nodes either.
     pub fn must_stop_for_window(&self) -> bool {
-        !self.findings.window.is_open() && !self.plan.spec.finishes_after_window()
+        let window = &self.findings.window;
+        let is_stalled = window.is_never_open() && !self.finishes_nodes();
+        !window.is_open() && (!self.plan.spec.finishes_after_window() || is_stalled)
     }
 
     /// Whether the plan waits for a window and holds no node.

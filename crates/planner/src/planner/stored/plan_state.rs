@@ -402,7 +402,9 @@ fn warnings_of(status: &DrainPlanStatus) -> Vec<Problem> {
     let mut warnings = status.run_problems.clone();
     if warnings.is_empty() {
         let is_of_run = |warning: &&PlanWarning| {
-            warning.known_reason().is_none_or(|it| !it.is_of_present() && !it.is_of_rehearsal())
+            // Earlier releases have warned of a schedule that is invalid now. That warning must not outlast its correction.
+            warning.reason != "ScheduleMatchesEitherDay"
+                && warning.known_reason().is_none_or(|it| !it.is_of_present() && !it.is_of_rehearsal())
         };
         warnings = status.warnings.iter().filter(is_of_run).map(Problem::from).collect();
     }

@@ -275,28 +275,44 @@ fn the_pause_after_the_last_node_lasts_into_the_next_run() {
 }
 
 #[test]
-fn warns_of_a_schedule_until_it_is_corrected() {
-    let reasons = |world: &World| -> Vec<String> {
-        world.status("p").warnings.iter().map(|warning| warning.reason.clone()).collect()
-    };
+fn a_stored_schedule_with_two_day_fields_starts_no_node_until_it_is_corrected() {
     let write = |world: &mut World, schedule: &str| {
         world.edit_plan("p", |plan| plan.spec.windows[0].schedule = schedule.to_owned());
         world.run(Some("c"));
     };
-    let mut world = two_nodes().plan("p", &weekly(&["a", "b"], &json!({"preflightOnly": true})));
+    let mut world = two_nodes().plan("p", &weekly(&["a", "b"], &json!({})));
     write(&mut world, "5 8 1-7 * FRI");
-    assert!(ready(&world).2.contains("for the first Friday write \"5 8 * * FRI#1\""), "{:?}", ready(&world));
-    world.edit_plan("p", |plan| plan.spec.preflight_only = false);
-    world.run(Some("c"));
-    assert_eq!(world.phase("p"), PlanPhase::Scheduled);
-    assert!(ready(&world).2.contains("FRI#1"), "{:?}", ready(&world));
-
     go_to(&mut world, OPENS);
     world.run(Some("c"));
+    assert_eq!((world.phase("p"), world.changes.len()), (PlanPhase::Invalid, 0));
+    assert!(ready(&world).2.contains("for the first Friday write \"5 8 * * FRI#1\""), "{:?}", ready(&world));
+
+    write(&mut world, "5 8 * * FRI");
     assert_eq!(runs(&world).1, Some((1, PlanPhase::Completed)));
-    assert_eq!(reasons(&world), ["ScheduleMatchesEitherDay"]);
-    write(&mut world, "5 8 * * FRI#1");
-    assert_eq!(reasons(&world), [""; 0]);
-    write(&mut world, "5 8 8-14 * SAT");
-    assert_eq!(reasons(&world), ["ScheduleMatchesEitherDay"]);
+}
+
+#[test]
+fn a_stored_schedule_with_two_day_fields_gives_its_draining_node_back() {
+    for on_window_end in ["Uncordon", "Finish"] {
+        let mut world = two_nodes().plan("p", &weekly(&["a", "b"], &json!({"onWindowEnd": on_window_end})));
+        let is_cordoned = |world: &World| world.cluster.node("a").unwrap().unschedulable;
+        go_to(&mut world, OPENS);
+        for _ in 0..10 {
+            world.step();
+        }
+        assert!(is_cordoned(&world), "{on_window_end}");
+
+        // The status is that of a release that has only warned.
+        let warning = json!([{"reason": "ScheduleMatchesEitherDay", "message": "it opens on more days"}]);
+        world.edit_plan("p", |plan| {
+            plan.spec.windows[0].schedule = "5 8 1-7 * FRI".to_owned();
+            plan.status.as_mut().unwrap().warnings = serde_json::from_value(warning).unwrap();
+        });
+        for _ in 0..10 {
+            world.step();
+        }
+        assert!(!is_cordoned(&world), "{on_window_end}");
+        assert!(ready(&world).2.contains("FRI#1"), "{:?}", ready(&world));
+        assert_eq!(world.status("p").warnings, []);
+    }
 }

@@ -4,17 +4,11 @@ use crate::api::{DrainPlanSpec, IntOrPercent, Problem, WarningReason};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::windows::calendar::Calendar;
-
-/// How many windows get a warning. A status needs room for the other warnings.
-const MAX_WINDOWS: usize = 3;
 
 /// Returns the warnings about fields that do not mean what they seem to, for a plan with so many nodes.
 #[must_use]
 pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<Problem> {
-    let windows = Calendar::warnings(spec).take(MAX_WINDOWS);
-    let mut warnings: Vec<_> =
-        windows.map(|warning| Problem::warning(WarningReason::ScheduleMatchesEitherDay, warning)).collect();
+    let mut warnings = Vec::new();
     let most = DrainPlanSpec::MAX_CONCURRENT_NODES;
     let written = spec.pace.as_ref().and_then(|pace| pace.max_concurrent_nodes.as_ref());
     if let Some(written) = written.filter(|written| written.of(selected) > Some(most)) {

@@ -11,7 +11,6 @@ mod tests;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{DrainPlanSpec, after};
-use pattern::Pattern;
 use schedule::Schedule;
 
 /// How many windows that touch each other are joined. A weekend of windows of one minute has 2,880.
@@ -57,23 +56,18 @@ impl Calendar {
     /// Reads a plan's windows and exclusions.
     ///
     /// # Errors
-    /// Names the window that cannot be read, and why.
+    /// Names the window that is invalid, and why.
     pub fn of(spec: &DrainPlanSpec) -> Result<Self, String> {
         let mut windows = Vec::new();
         for (at, window) in spec.windows.iter().enumerate() {
             let schedule = Schedule::parse(&window.schedule, window.time_zone.as_deref());
             let schedule = schedule.map_err(|problem| {
-                format!("windows[{at}] with schedule {:?} cannot be read: {problem}", window.schedule)
+                format!("windows[{at}] with schedule {:?} is invalid: {problem}", window.schedule)
             })?;
             windows.push(Window { schedule, duration: window.duration.value() });
         }
         let exclusions = spec.exclusions.iter().map(|exclusion| (exclusion.start.0, exclusion.end.0));
         Ok(Self { windows, exclusions: merged(exclusions), longest_chain: LONGEST_CHAIN })
-    }
-
-    /// Returns a warning for each window that probably opens more often than its author thinks.
-    pub fn warnings(spec: &DrainPlanSpec) -> impl Iterator<Item = String> {
-        spec.windows.iter().filter_map(|window| Pattern::warning(&window.schedule))
     }
 
     /// Whether the plan may always work.

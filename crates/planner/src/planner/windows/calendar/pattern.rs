@@ -25,16 +25,14 @@ const FIELDS: [Field; 5] = [
 
 /// The fields of a schedule, with numbers only.
 pub struct Pattern {
-    /// The five fields, with `*`, lists, ranges, steps and `#`.
+    /// The five fields, with `*`, lists, ranges, steps and `#`. One of the day fields has a star, perhaps with a step. So a day must
+    /// match both, as in Vixie cron.
     pub text: String,
-    /// Whether a day must match both day fields. As in Vixie cron, it must if one of them has a star, also with a step. Otherwise one
-    /// match is enough.
-    pub both_days: bool,
 }
 
 impl Pattern {
     /// Reads the fields as a CronJob does: names of months and weekdays in their fields only, `?` for `*`, Sunday 0 or 7.
-    /// Beyond that, `SAT#1` is the first Saturday of a month.
+    /// Beyond that, `SAT#1` is the first Saturday of a month, and only one day field may lack a star.
     pub fn parse(text: &str) -> Result<Self, String> {
         let text = match text.trim() {
             "@hourly" => "0 * * * *",
@@ -55,31 +53,33 @@ impl Pattern {
         if text.contains('#') && fields.get(2).is_some_and(|days| days != "*") {
             return Err("with # in the field day of week, write * in the field day of month".to_owned());
         }
-        Ok(Self { text: fields.join(" "), both_days: star(2) || star(4) })
+        if !star(2) && !star(4) {
+            let help = probably_meant(&written, &fields).unwrap_or_default();
+            return Err(format!(
+                "it restricts both the day of the month and the day of the week, and cron takes the days of either field{help}"
+            ));
+        }
+        Ok(Self { text: fields.join(" ") })
     }
+}
 
-    /// Returns a warning if one of two day fields is enough. Most people who write `1-7 * SAT` mean the first Saturday.
-    pub fn warning(text: &str) -> Option<String> {
-        let pattern = Self::parse(text).ok().filter(|pattern| !pattern.both_days)?;
-        let written: Vec<&str> = text.split_whitespace().collect();
-        let [minute, hour, days, month, weekdays] = written.as_slice() else { return None };
-        let first_of = |field: &str| field.split([',', '-', '/']).next().and_then(number);
-        let (nth, word) = match first_of(days)? {
-            22.. if days.ends_with("-31") => ("L", "last"),
-            ..=7 => ("1", "first"),
-            8..=14 => ("2", "second"),
-            15..=21 => ("3", "third"),
-            _ => ("4", "fourth"),
-        };
-        let weekday = usize::from(first_of(pattern.text.rsplit(' ').next()?)? % 7);
-        let name = WEEKDAYS.get(weekday)?;
-        let weekday = WEEKDAY_WORDS.get(weekday)?;
-        Some(format!(
-            "the schedule \"{}\" opens on day {days} of the month and also on every {weekdays}, as in cron: for the {word} \
-             {weekday} write \"{minute} {hour} * {month} {name}#{nth}\", or write two windows if you mean both",
-            written.join(" ")
-        ))
-    }
+/// Says what to write for a schedule with two day fields. Most people who write `1-7 * SAT` mean the first Saturday.
+fn probably_meant(written: &[&str], read: &[String]) -> Option<String> {
+    let [minute, hour, days, month, _] = written else { return None };
+    let first_of = |field: &str| field.split([',', '-', '/']).next().and_then(number);
+    let (nth, word) = match first_of(days)? {
+        22.. if days.ends_with("-31") => ("L", "last"),
+        ..=7 => ("1", "first"),
+        8..=14 => ("2", "second"),
+        15..=21 => ("3", "third"),
+        _ => ("4", "fourth"),
+    };
+    let weekday = usize::from(first_of(read.last()?)? % 7);
+    let name = WEEKDAYS.get(weekday)?;
+    let weekday = WEEKDAY_WORDS.get(weekday)?;
+    Some(format!(
+        ": for the {word} {weekday} write \"{minute} {hour} * {month} {name}#{nth}\", or write two windows if you mean both"
+    ))
 }
 
 impl Field {

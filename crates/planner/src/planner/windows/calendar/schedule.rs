@@ -30,10 +30,10 @@ pub struct Schedule {
 impl Schedule {
     /// Reads five cron fields. The default time zone is UTC.
     pub fn parse(pattern: &str, zone: Option<&str>) -> Result<Self, String> {
-        let Pattern { text, both_days } = Pattern::parse(pattern)?;
-        let parser = CronParser::builder().dom_and_dow(both_days).build();
+        let Pattern { text } = Pattern::parse(pattern)?;
+        let parser = CronParser::builder().dom_and_dow(true).build();
         let cron = parser.parse(&text).map_err(|error| error.to_string())?;
-        if both_days && !has_a_day(&text) {
+        if !has_a_day(&text) {
             return Err("no day is ever like that: day of month and month do not go together".to_owned());
         }
         let single = cron.determine_job_type() == JobType::FixedTime;

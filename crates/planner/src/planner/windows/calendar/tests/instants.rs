@@ -324,16 +324,6 @@ fn reads_days_like_a_cron_job() {
             ("2026-12-09T00:00:00Z", None),
         ],
     );
-    // Both restricted: either is enough.
-    check(
-        &["0 0 13 * FRI | 1h | UTC"],
-        &[],
-        &[
-            ("2026-12-13T00:00:00Z", Some(("2026-12-13T00:00:00Z", "2026-12-13T01:00:00Z"))),
-            ("2026-12-04T00:00:00Z", Some(("2026-12-04T00:00:00Z", "2026-12-04T01:00:00Z"))),
-            ("2026-12-05T00:00:00Z", None),
-        ],
-    );
     check(
         &["0 22 ? jan-mar,DEC sat-sun | 1h | UTC"],
         &[],

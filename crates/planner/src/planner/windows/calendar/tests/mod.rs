@@ -123,9 +123,8 @@ fn opens_on_the_nth_weekday_of_a_month() {
 }
 
 #[test]
-fn warns_if_one_of_two_day_fields_is_enough() {
-    let warning =
-        |schedule: &str| Calendar::warnings(&spec(&[&format!("{schedule} | 1h | UTC")], &[])).next();
+fn refuses_two_day_fields_with_the_spelling_that_was_meant() {
+    let refusal = |schedule: &str| Calendar::of(&spec(&[&format!("{schedule} | 1h | UTC")], &[])).err();
     for (schedule, meant, spelling) in [
         ("0 22 1-7 * SAT", "first Saturday", "0 22 * * SAT#1"),
         ("30  3 8-14 1,7 2", "second Tuesday", "30 3 * 1,7 TUE#2"),
@@ -133,12 +132,11 @@ fn warns_if_one_of_two_day_fields_is_enough() {
         ("0 0 22-28 * 7", "fourth Sunday", "0 0 * * SUN#4"),
         ("0 0 25-31 * 0", "last Sunday", "0 0 * * SUN#L"),
     ] {
-        let said = warning(schedule).unwrap();
+        let said = refusal(schedule).unwrap();
         assert!(said.contains(&format!("for the {meant} write \"{spelling}\"")), "{said}");
-        assert_eq!(warning(spelling), None);
-        Calendar::of(&spec(&[&format!("{spelling} | 1h | UTC")], &[])).unwrap();
+        assert_eq!(refusal(spelling), None);
     }
-    for schedule in ["0 22 * * SAT", "0 22 1-7 * *", "0 22 1-7 * ?", "0 22 */2 * SAT", "0 22 1-7 * NO"] {
-        assert_eq!(warning(schedule), None, "{schedule}");
+    for schedule in ["0 22 * * SAT", "0 22 1-7 * *", "0 22 1-7 * ?", "0 22 */2 * SAT", "@monthly"] {
+        assert_eq!(refusal(schedule), None, "{schedule}");
     }
 }
