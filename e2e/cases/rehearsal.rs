@@ -148,6 +148,8 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
     let mistakes = json!({"pods": null, "nodes": {"when": [{"label": "drainplan.dev/reboot-requried"}]}, "windows": [{"schedule": opens, "duration": "8h"}]});
     let plan = env.plan("weekly", weekly_spec(&mistakes)?).await?;
     warns(&plan, &["NodesWouldBlock", "UnknownLabel"]).await?;
+    let listed = ["pods.emptyDir: Evict would delete", "/monitoring (config, data)"];
+    answers(&env, &format!("forecast {} --all", env.named("weekly")), 3, &listed).await?;
     let said = [
         "would fail at",
         "6 of 6 nodes would be blocked",
@@ -195,7 +197,7 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
     .map(drop)
 }
 
-/// The weekly plan of docs/guides/reboots.md reboots six nodes with these add-ons. Each other complete plan of the manual ends well in a forecast,
+/// With `pods.emptyDir: Evict` as its only further setting, the weekly plan of docs/guides/reboots.md reboots six nodes with these add-ons. Each other complete plan of the manual ends well in a forecast,
 /// with these nodes in place of its own.
 async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Result<()> {
     let (nodes, _operators) = add_ons(&env).await?;
@@ -216,6 +218,9 @@ async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Resul
             spec,
             &json!({"repeat": null, "exclusions": null, "afterDrain": {"kubeletVersion": null}}),
         );
+        if when.is_none() {
+            spec["pods"]["emptyDir"] = json!("Evict");
+        }
         spec["nodes"] = json!({"names": taken});
         json_patch::merge(spec, &json!({"nodes": {"when": when}}));
         fs::write(&file, plan.to_string())?;
@@ -229,7 +234,7 @@ async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Resul
     ensure!(failures.is_empty(), "{}", failures.join("\n"));
 
     testbed.kubectl(&["label", "nodes", "--all", "drainplan.dev/reboot-required=true"]).await?;
-    let plan = env.plan("weekly", weekly_spec(&json!({"windows": null}))?).await?;
+    let plan = env.plan("weekly", weekly_spec(&json!({"windows": null, "pods": {"emptyDir": "Evict"}}))?).await?;
     let mut left = nodes.to_vec();
     while !left.is_empty() {
         let node = plan

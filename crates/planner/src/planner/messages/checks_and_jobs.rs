@@ -6,7 +6,7 @@ use super::remedies;
 use crate::api::words::list;
 use crate::api::{
     Check, CheckResult, CheckStatus, DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, PlanDuration,
-    WaitFor, compose, names,
+    WaitFor, compose,
 };
 
 // --- checks ---

@@ -402,8 +402,8 @@ fn warnings_of(status: &DrainPlanStatus) -> Vec<Problem> {
     let mut warnings = status.run_problems.clone();
     if warnings.is_empty() {
         let is_of_run = |warning: &&PlanWarning| {
-            // Earlier releases have warned of a schedule that is invalid now. That warning must not outlast its correction.
-            warning.reason != "ScheduleMatchesEitherDay"
+            // Earlier releases have warned of schedules and templates that are invalid now. Such a warning must not outlast its correction.
+            !matches!(&*warning.reason, "ScheduleMatchesEitherDay" | "JobRunsElsewhere")
                 && warning.known_reason().is_none_or(|it| !it.is_of_present() && !it.is_of_rehearsal())
         };
         warnings = status.warnings.iter().filter(is_of_run).map(Problem::from).collect();
