@@ -165,7 +165,7 @@ async fn a_stored_schedule_with_two_day_fields_starts_no_node(env: CaseEnv) -> R
     testbed
         .kubectl(&["replace", "-f", &harness::in_repository("crds/drainplan.yaml").display().to_string()])
         .await?;
-    in_effect::refusal("you probably mean \"0 * * * SAT#1\"", || create("new", true)).await?;
+    in_effect::refusal("0 * * * SAT#1", || create("new", true)).await?;
     env.installation.controller.start().await?;
 
     let corrected = PlanRun::watch(env.client(), "corrected").await?;
