@@ -8,7 +8,7 @@ use futures::StreamExt as _;
 use futures::future::try_join_all;
 use futures::stream::{self, BoxStream};
 use k8s_openapi::api::admissionregistration::v1::{
-    MutatingWebhookConfiguration, RuleWithOperations, ValidatingWebhookConfiguration, WebhookClientConfig,
+    MutatingWebhookConfiguration, ValidatingWebhookConfiguration,
 };
 use k8s_openapi::api::autoscaling::v2::HorizontalPodAutoscaler;
 use k8s_openapi::api::core::v1::Service;
@@ -73,12 +73,7 @@ pub async fn webhooks(client: &Client) -> Result<Vec<Webhook>, kube::Error> {
     let validating = Api::<ValidatingWebhookConfiguration>::all(client.clone());
     let all = ListParams::default();
     let (mutating, validating) = tokio::try_join!(mutating.list(&all), validating.list(&all))?;
-    let mutating = mutating.into_iter().filter_map(|configuration| configuration.webhooks).flatten();
-    let validating = validating.into_iter().filter_map(|configuration| configuration.webhooks).flatten();
-    let services: BTreeMap<(String, String), String> = mutating
-        .filter_map(|webhook| service(webhook.name, &webhook.rules?, webhook.client_config))
-        .chain(validating.filter_map(|webhook| service(webhook.name, &webhook.rules?, webhook.client_config)))
-        .collect();
+    let services = Webhook::services(mutating.items, validating.items);
     let reads = services.into_iter().map(|((namespace, service), name)| async move {
         let (Ok(in_path), Ok(service)) = (segment(&namespace), segment(&service)) else { return Ok(None) };
         let service = Api::<Service>::namespaced(client.clone(), &in_path).get_opt(&service).await?;
@@ -90,24 +85,6 @@ pub async fn webhooks(client: &Client) -> Result<Vec<Webhook>, kube::Error> {
         }))
     });
     Ok(try_join_all(reads).await?.into_iter().flatten().collect())
-}
-
-/// Returns namespace and name of a webhook's Service, with the name of the webhook, if it sees new pods or evictions.
-fn service(
-    name: String,
-    rules: &[RuleWithOperations],
-    client: WebhookClientConfig,
-) -> Option<((String, String), String)> {
-    let has = |list: &Option<Vec<String>>, wanted: &[&str]| {
-        list.iter().flatten().any(|value| value == "*" || wanted.contains(&value.as_str()))
-    };
-    let sees_pods = |rule: &RuleWithOperations| {
-        has(&rule.api_groups, &[""])
-            && has(&rule.operations, &["CREATE"])
-            && has(&rule.resources, &["pods", "pods/eviction", "pods/*", "*/*"])
-    };
-    let service = client.service.filter(|_| rules.iter().any(sees_pods))?;
-    Some(((service.namespace, service.name), name))
 }
 
 /// What matters of the objects of one watch, by their uids.

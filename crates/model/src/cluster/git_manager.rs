@@ -13,6 +13,11 @@ pub struct GitManager<'a> {
 }
 
 impl<'a> GitManager<'a> {
+    /// The annotation of Argo CD that begins with the name of the application.
+    pub const TRACKING_ID: &'static str = "argocd.argoproj.io/tracking-id";
+    /// The annotation with the name of a release of Helm.
+    pub const HELM_RELEASE: &'static str = "meta.helm.sh/release-name";
+
     /// Returns the manager of an object.
     #[must_use]
     pub fn of(object: &'a Value) -> Option<Self> {
@@ -36,7 +41,7 @@ impl<'a> GitManager<'a> {
         if let Some(name) = metadata("labels", "helm.toolkit.fluxcd.io/name") {
             return Some(Self { tool: "Flux", kind: "HelmRelease", name });
         }
-        let name = match metadata("annotations", "argocd.argoproj.io/tracking-id") {
+        let name = match metadata("annotations", Self::TRACKING_ID) {
             Some(id) => id.split(':').next()?,
             None => metadata("labels", "argocd.argoproj.io/instance")?,
         };

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use k8s_openapi::api::admissionregistration::v1::{
+    MutatingWebhookConfiguration, RuleWithOperations, ValidatingWebhookConfiguration, WebhookClientConfig,
+};
 use k8s_openapi::api::core::v1::Service;
 
 use super::{Autoscalers, NodeClaim, Operator, Pod, Requirement, Selector, Text};
@@ -25,6 +28,43 @@ pub struct Webhook {
     /// The namespace and the selector of its Service.
     pub namespace: Text,
     pub servers: Selector,
+}
+
+impl Webhook {
+    /// Returns the names of the webhooks that see new pods or evictions, by namespace and name of their Service.
+    #[must_use]
+    pub fn services(
+        mutating: Vec<MutatingWebhookConfiguration>,
+        validating: Vec<ValidatingWebhookConfiguration>,
+    ) -> BTreeMap<(String, String), String> {
+        let mutating = mutating.into_iter().filter_map(|configuration| configuration.webhooks).flatten();
+        let validating = validating.into_iter().filter_map(|configuration| configuration.webhooks).flatten();
+        mutating
+            .filter_map(|webhook| service(webhook.name, &webhook.rules?, webhook.client_config))
+            .chain(
+                validating
+                    .filter_map(|webhook| service(webhook.name, &webhook.rules?, webhook.client_config)),
+            )
+            .collect()
+    }
+}
+
+/// Returns namespace and name of a webhook's Service, with the name of the webhook, if it sees new pods or evictions.
+fn service(
+    name: String,
+    rules: &[RuleWithOperations],
+    client: WebhookClientConfig,
+) -> Option<((String, String), String)> {
+    let has = |list: &Option<Vec<String>>, wanted: &[&str]| {
+        list.iter().flatten().any(|value| value == "*" || wanted.contains(&value.as_str()))
+    };
+    let sees_pods = |rule: &RuleWithOperations| {
+        has(&rule.api_groups, &[""])
+            && has(&rule.operations, &["CREATE"])
+            && has(&rule.resources, &["pods", "pods/eviction", "pods/*", "*/*"])
+    };
+    let service = client.service.filter(|_| rules.iter().any(sees_pods))?;
+    Some(((service.namespace, service.name), name))
 }
 
 /// A Service whose load balancer sends requests to nodes.

@@ -11,11 +11,13 @@
 //! | `systems.rs` | what is known about single operators, such as Longhorn |
 //! | `peers.rs` | recognizes kured and system-upgrade-controller |
 //! | `files/` | fills a [`Cluster`] from YAML and JSON files |
+//! | `dump/` | what `kubectl drainplan dump` writes into such a file |
 
 mod autoscaler_queries;
 mod avoiding_pods;
 mod devices;
 mod drain_sign;
+mod dump;
 mod files;
 mod git_manager;
 mod index;
@@ -57,6 +59,7 @@ mod workload;
 pub use devices::Devices;
 pub use drain_sign::DrainSign;
 pub use drain_sign::{FOREIGN_DRAIN, REMOVAL_TAINTS};
+pub use dump::{Dump, DumpedKind, Need};
 pub use files::{
     Accept, FileError, Files, Manifest, Notes, adapted_manifests, manifests, only_plan, read_text, text_of,
     yaml_documents,

@@ -83,7 +83,8 @@ impl WorkloadKind {
 }
 
 /// The scale subresource of an owner that is not watched.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub enum Scale {
     /// The owner has a scale.
     Replicas {

@@ -76,7 +76,7 @@ pub fn new_nodes(nodes: usize) -> Option<NotChecked> {
 /// Says which ResourceSlices the forecast lacks.
 fn missing_devices(cluster: &Cluster, plan: &DrainPlan) -> Option<NotChecked> {
     const NONE_KNOWN: &str = "no devices are known; to count them, allow list and watch on resourceslices and \
-        resourceclaims, or add both kinds to the dump";
+        resourceclaims, also for kubectl drainplan dump";
     let message = match &cluster.devices().published {
         Some(published) if !published.is_empty() => {
             let rebooting = plan.status.as_ref()?.nodes.iter().find(|node| {

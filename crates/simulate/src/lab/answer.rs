@@ -82,7 +82,10 @@ fn respond(
     };
     let Loaded { cluster, plans, warnings } = loaded;
     if cluster.nodes().next().is_none() {
-        return Err("There are no nodes to drain. The files need the nodes, pods, budgets and workloads of a cluster.".to_owned());
+        return Err(
+            "There are no nodes to drain. kubectl drainplan dump writes a file with all that the lab needs."
+                .to_owned(),
+        );
     }
     let mut cluster = cluster.clone();
     let mut plans = plans.clone();
@@ -158,7 +161,14 @@ impl Loaded {
         let plans = notes.plans.iter().map(|json| serde_json::from_str(json));
         let plans =
             plans.collect::<Result<_, _>>().map_err(|error| format!("a DrainPlan is invalid: {error}"))?;
-        Ok(Self { cluster, plans, warnings: notes.skipped })
+        let mut warnings = notes.skipped;
+        if let Some(dump) = notes.dump {
+            if let Some(missing) = dump.missing_namespaces() {
+                return Err(format!("a forecast needs all namespaces, but {missing}"));
+            }
+            warnings.extend(dump.missing_kinds());
+        }
+        Ok(Self { cluster, plans, warnings })
     }
 }
 

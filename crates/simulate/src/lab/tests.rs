@@ -111,7 +111,7 @@ fn says_what_is_wrong_with_the_input() {
         |cluster: &Value, plan: &str| ask(cluster, plan, &json!({}))["error"].as_str().unwrap().to_owned();
     assert_eq!(
         error(&json!({"apiVersion": "v1", "kind": "List", "items": []}), PLAN),
-        "There are no nodes to drain. The files need the nodes, pods, budgets and workloads of a cluster."
+        "There are no nodes to drain. kubectl drainplan dump writes a file with all that the lab needs."
     );
     let wrong = error(&cluster(&budget), "apiVersion: v1\nkind: ConfigMap");
     assert!(wrong.starts_with("the text has no DrainPlan"), "{wrong}");

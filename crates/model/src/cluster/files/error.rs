@@ -5,13 +5,13 @@
 pub enum FileError {
     #[error("cannot read {file}: {source}; check the path and its permissions")]
     Unreadable { file: String, source: std::io::Error },
-    #[error(
-        "{file} is not text in UTF-8, or in UTF-16 with a byte order mark; write it again with kubectl get -o yaml"
-    )]
+    #[error("{file} is not text in UTF-8, or in UTF-16 with a byte order mark; save it in UTF-8")]
     NotText { file: String },
     #[error("{file} is larger than {limit}; {remedy}")]
     TooLarge { file: String, limit: &'static str, remedy: &'static str },
-    #[error("{file}, document {document}: {problem}; correct it, or write it again with kubectl get -o yaml")]
+    #[error(
+        "{file}, document {document}: {problem}; correct it, or write a dump again with kubectl drainplan dump"
+    )]
     Syntax { file: String, document: usize, problem: String },
     #[error("{file} has no DrainPlan; write one with apiVersion drainplan.dev/v1alpha1")]
     NoPlan { file: String },

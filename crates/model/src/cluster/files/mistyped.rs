@@ -15,8 +15,7 @@ pub(super) fn mistyped(api_version: &str, kind: &str, holds_items: bool) -> Opti
     let read = if known.group().is_empty() { "v1".to_owned() } else { format!("{}/v1", known.group()) };
     Some(if kind == name {
         format!(
-            "its apiVersion is {api_version}, but drainplan reads {name} as {read}; write it again with kubectl get -o \
-             yaml, or correct its apiVersion"
+            "its apiVersion is {api_version}, but drainplan reads {name} as {read}; correct its apiVersion"
         )
     } else {
         format!("its kind is {kind}; if {name} of {read} is meant, correct its kind")

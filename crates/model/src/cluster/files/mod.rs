@@ -9,6 +9,7 @@
 //! | `validation.rs` `mistyped.rs` | which objects are refused |
 //! | `flaw.rs` `error.rs` | why, and where in the file |
 //! | `custom_resources.rs` | the scales of custom resources |
+//! | `webhooks.rs` | the pods that serve webhooks |
 
 mod custom_resources;
 mod documents;
@@ -21,6 +22,7 @@ mod objects;
 mod tests;
 mod text;
 mod validation;
+mod webhooks;
 
 use std::collections::BTreeMap;
 
@@ -28,7 +30,8 @@ use serde_json::Value;
 
 use super::wire::DeviceObjects;
 use super::{
-    Autoscaler, Cluster, Intermediaries, LoadBalancer, NodeClaim, ObjectEvent, ObjectKind, Text, WireObject,
+    Autoscaler, Cluster, Devices, Dump, Intermediaries, LoadBalancer, NodeClaim, ObjectEvent, ObjectKind,
+    Text, WireObject,
 };
 use crate::api::DrainPlan;
 use custom_resources::CustomResources;
@@ -39,6 +42,7 @@ use flaw::Flaw;
 use mistyped::mistyped;
 use objects::{NO_OBJECT, Object, is_object};
 pub use text::{read_text, text_of};
+use webhooks::Webhooks;
 
 /// How many skipped objects are named.
 const MAX_NAMED: usize = 20;
@@ -50,13 +54,14 @@ pub struct Files {
     custom: CustomResources,
     devices: DeviceObjects,
     intermediaries: Intermediaries,
+    webhooks: Webhooks,
     notes: Notes,
     /// The file and the uid of each budget, by namespace and name.
     budgets: BTreeMap<(String, String), (String, Option<String>)>,
 }
 
 /// What the files contain beside the objects of the [`Cluster`].
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Default, PartialEq)]
 pub struct Notes {
     /// How many objects of other kinds there are, by kind.
     pub other_kinds: BTreeMap<String, usize>,
@@ -70,6 +75,8 @@ pub struct Notes {
     pub unrendered: Vec<String>,
     /// The DrainPlans, as JSON.
     pub plans: Vec<String>,
+    /// Present if `kubectl drainplan dump` has written a file.
+    pub dump: Option<Box<Dump>>,
 }
 
 /// An object of a file, as it is written.
@@ -112,6 +119,7 @@ impl Default for Files {
             custom: CustomResources::default(),
             devices: DeviceObjects::default(),
             intermediaries: Intermediaries::default(),
+            webhooks: Webhooks::default(),
             notes: Notes::default(),
             budgets: BTreeMap::new(),
         }
@@ -144,16 +152,28 @@ impl Files {
     /// Returns the cluster that the files describe.
     #[must_use]
     pub fn finish(self) -> (Cluster, Notes) {
-        let Self { mut cluster, custom, mut devices, intermediaries, notes, .. } = self;
+        let Self { mut cluster, custom, mut devices, mut intermediaries, webhooks, notes, .. } = self;
         cluster.index_budgets();
         for kind in ObjectKind::ALL {
             cluster.observe(ObjectEvent::ListCompleted(kind));
         }
         custom.record_scales(&mut cluster);
-        cluster.set_devices(devices.count());
+        let lacks = |plural| notes.dump.as_ref().is_some_and(|dump| dump.lacks(plural));
+        // Without the claims, each device would seem to be free.
+        let has_devices = !lacks("resourceslices") && !lacks("resourceclaims");
+        cluster.set_devices(if has_devices { devices.count() } else { Devices::default() });
+        intermediaries.webhooks = webhooks.finish();
+        intermediaries.lacks_autoscalers = lacks("horizontalpodautoscalers");
         cluster.set_intermediaries(intermediaries);
-        cluster.mark_owners_incomplete();
-        if lacks_nodes(&cluster) {
+        if let Some(dump) = &notes.dump {
+            cluster.server_version.clone_from(&dump.server_version);
+            for (owner, scale) in &dump.scales {
+                cluster.record_scale(owner.clone(), scale.clone());
+            }
+        } else {
+            cluster.mark_owners_incomplete();
+        }
+        if cluster.node_count() == 0 || (notes.dump.is_none() && lacks_nodes(&cluster)) {
             cluster.mark_nodes_incomplete();
         }
         (cluster, notes)
@@ -176,6 +196,7 @@ impl Files {
             self.cluster.observe(ObjectEvent::Applied(decoded));
             return flaw;
         }
+        self.webhooks.add(kind, json);
         if Autoscaler::is_kind(kind) {
             self.intermediaries.autoscalers.extend(Autoscaler::of_json(&object.value()?));
         } else if *kind == NodeClaim::KIND && api_version.starts_with(NodeClaim::GROUP) {
@@ -183,6 +204,13 @@ impl Files {
         }
         if *kind == "DrainPlan" && api_version.starts_with("drainplan.dev/") {
             self.notes.plans.push(object.value()?.to_string());
+        } else if (*api_version, *kind) == (Dump::API_VERSION, Dump::KIND) {
+            let dump = serde_json::from_str(json);
+            let dump: Dump = dump.map_err(|error| Flaw::of_decoder("", json, &error.to_string()))?;
+            match &mut self.notes.dump {
+                Some(earlier) => earlier.add(dump),
+                None => self.notes.dump = Some(Box::new(dump)),
+            }
         } else if *api_version == DeviceObjects::API_VERSION && DeviceObjects::KINDS.contains(kind) {
             self.devices.apply(kind, &object.value()?);
         } else if (*api_version, *kind) == ("v1", "Service")
@@ -324,5 +352,5 @@ pub fn only_plan(file: &str, text: &str) -> Result<DrainPlan, FileError> {
 fn lacks_nodes(cluster: &Cluster) -> bool {
     let unknown = |name: &Text| cluster.node(name).is_none();
     let mut staying = cluster.pods().filter(|pod| !pod.terminating() && !pod.finished());
-    cluster.nodes().next().is_none() || staying.any(|pod| pod.node.as_ref().is_some_and(unknown))
+    staying.any(|pod| pod.node.as_ref().is_some_and(unknown))
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use super::error::FileError;
 
-/// The size of the largest file. A dump of 150,000 pods has about 2 GB.
+/// The size of the largest file. The whole objects of 150,000 pods have about 2 GB.
 const MAX_BYTES: u64 = 4 << 30;
 /// So many bytes at the beginning show whether a file is text.
 const SAMPLE_BYTES: u64 = 4096;

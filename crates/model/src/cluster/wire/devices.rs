@@ -179,7 +179,8 @@ fn kind_of(driver: &str, device: &Value) -> Text {
     format!("{driver}{DEVICE_MARK}{:x}", hasher.finish()).into()
 }
 
-fn is_of_kind(text: &str) -> bool {
+/// Whether the name of an attribute, or an expression, tells only the kind of a device.
+pub(crate) fn is_of_kind(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     !NOT_OF_KIND.iter().any(|word| text.contains(word))
 }

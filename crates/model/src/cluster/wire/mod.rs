@@ -22,6 +22,7 @@ mod object;
 mod pdb;
 mod placement;
 mod pod;
+mod read_fields;
 mod resources;
 mod selector;
 mod volumes;
@@ -29,7 +30,9 @@ mod watched;
 mod workload;
 
 pub use devices::DeviceObjects;
+pub(super) use devices::is_of_kind;
 pub(super) use meta::uid_or_name;
 pub use object::{WireObject, placement_of};
+pub(super) use read_fields::{read_fields, read_fields_of_plan};
 pub(crate) use selector::{label_problem, selector_of};
 pub use watched::{Kind, Watched, kinds};

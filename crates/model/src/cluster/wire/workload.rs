@@ -183,13 +183,19 @@ struct DaemonPodSpec {
 /// What a container runs.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-struct Program {
+pub(super) struct Program {
     #[serde(deserialize_with = "or_default")]
     image: String,
     #[serde(deserialize_with = "or_default")]
     command: Vec<String>,
     #[serde(deserialize_with = "or_default")]
     args: Vec<String>,
+}
+
+impl Program {
+    pub(super) fn is_kured(&self) -> bool {
+        runs_kured(&self.image, self.command.iter().chain(&self.args).map(String::as_str))
+    }
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -296,9 +302,7 @@ impl WireDaemonSet {
             uid: interner.text(&self.metadata.uid("DaemonSet")),
             desired: self.status.desired_number_scheduled,
             placement: wanted.read(&Labels::default(), interner),
-            runs_kured: containers
-                .iter()
-                .any(|it| runs_kured(&it.image, it.command.iter().chain(&it.args).map(String::as_str))),
+            runs_kured: containers.iter().any(Program::is_kured),
         }
     }
 }

@@ -524,7 +524,7 @@ fn says_what_it_ignores() {
     let forecast = forecast(&objects.ask(&over(&["a"]))).unwrap();
     let said = "3 pods (shop/web-0 and others) use resource claims, which this forecast ignores";
     assert_eq!(forecast.not_checked[0].message, said);
-    assert!(forecast.not_checked[1].message.contains("add both kinds to the dump"));
+    assert!(forecast.not_checked[1].message.contains("also for kubectl drainplan dump"));
     assert!(page(&forecast).contains(said));
 }
 

@@ -117,7 +117,7 @@ fn unknown_nodes(question: &UpgradeQuestion, pools: &[Pool<'_>]) -> Vec<NotCheck
     if !unclaimed.is_empty() {
         let message = format!(
             "no NodeClaim could be read for {} ({}), so the forecast assumes no terminationGracePeriod; allow list on \
-             nodeclaims.karpenter.sh, or add that kind to the dump",
+             nodeclaims.karpenter.sh, also for kubectl drainplan dump",
             count(unclaimed.len(), "node"),
             list(&unclaimed)
         );

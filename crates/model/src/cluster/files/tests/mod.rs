@@ -196,8 +196,7 @@ fn names_mistyped_pods_and_budgets() {
     assert_eq!(
         of("policy/v1beta1", "PodDisruptionBudget"),
         ["x.json, line 2, item 1, PodDisruptionBudget shop/web is skipped: its apiVersion is \
-          policy/v1beta1, but drainplan reads PodDisruptionBudget as policy/v1; write it again with kubectl get -o yaml, or \
-          correct its apiVersion"]
+          policy/v1beta1, but drainplan reads PodDisruptionBudget as policy/v1; correct its apiVersion"]
     );
     assert_eq!(
         of("policy/v1", "PodDisruptionBudgets"),
