@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
 
+mod dump;
 mod foreign_text;
 mod kubeconfig;
 mod plans;

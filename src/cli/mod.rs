@@ -14,8 +14,8 @@ use std::process::ExitCode;
 use args::{Cli, Command, CompletionFor, Global};
 use clap_complete::Shell;
 use commands::{
-    budgets, clean_nodes, completion, create, doctor, drain, explain, forecast, import, lab, list, nodes,
-    reboot, resume, retry, status, suspend, version, windows,
+    budgets, clean_nodes, completion, create, doctor, drain, dump, explain, forecast, import, lab, list,
+    nodes, reboot, resume, retry, status, suspend, version, windows,
 };
 use read::request_errors;
 use steps::status_of_node;
@@ -56,6 +56,7 @@ fn run(global: &Global, command: &Command) -> anyhow::Result<Outcome> {
         Command::Doctor(arguments) => wait_for(doctor::run(global, arguments)),
         Command::Forecast(arguments) => wait_for(forecast::run(global, arguments)),
         Command::Lab(arguments) => wait_for(lab::run(global, arguments)),
+        Command::Dump => wait_for(dump::run(global)),
         Command::Create(arguments) => wait_for(create::run(global, arguments)),
         Command::Reboot(arguments) => wait_for(reboot::run(global, arguments)),
         Command::Retry(arguments) => wait_for(retry::run(global, arguments)),

@@ -206,8 +206,22 @@ Examples:
   # Experiment with a copy of the current cluster.
   kubectl drainplan lab
 
-  # Experiment with objects that you have saved with `kubectl get -o json`.
+  # Experiment with the output of `kubectl drainplan dump`.
   kubectl drainplan lab --from dump.json";
+
+pub const DUMP: &str = "\
+The command changes nothing, and prints JSON. A dump has only the fields that drainplan reads: names and labels, but no \
+environment variables, commands or arguments of containers. The command names the kinds that you may not list.
+
+Examples:
+  # Save all namespaces.
+  kubectl drainplan dump > dump.json
+
+  # Examine the dump on any machine.
+  kubectl drainplan doctor --from dump.json
+
+  # Save one namespace. That is enough for doctor, budgets and explain.
+  kubectl drainplan dump -n shop > shop.json";
 
 pub const CREATE: &str = "\
 `kubectl drainplan forecast` takes the same flags for the plan, and predicts how long the plan will take. \

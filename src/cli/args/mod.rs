@@ -54,7 +54,7 @@ pub struct Global {
     ///
     /// The default is the namespace of the kubeconfig context.
     ///
-    /// With --from, `doctor`, `import`, `explain --all` and `explain node`, the default is all namespaces.
+    /// With --from, `doctor`, `dump`, `import`, `explain --all` and `explain node`, the default is all namespaces.
     #[arg(short, long, global = true, value_name = "NAME")]
     pub namespace: Option<String>,
     /// Read all namespaces.
@@ -125,6 +125,9 @@ pub enum Command {
     /// Try out changes to PodDisruptionBudgets and DrainPlans in your browser.
     #[command(after_help = help::LAB)]
     Lab(Lab),
+    /// Save what the other commands read from the cluster, for --from and the lab.
+    #[command(after_help = help::DUMP)]
+    Dump,
     /// Create a DrainPlan from flags. The controller then performs the drain.
     #[command(after_help = help::CREATE)]
     Create(Box<Create>),
@@ -419,6 +422,9 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         let problem = "only forecast prints a page: use -o json or -o yaml";
         return Err(Cli::command().error(ErrorKind::InvalidValue, problem));
     }
+    if cli.global.output == Format::Yaml && matches!(cli.command, Command::Dump) {
+        return Err(Cli::command().error(ErrorKind::InvalidValue, "a dump is always JSON: remove -o"));
+    }
     let has_wide = match &cli.command {
         Command::Drain(drain) => drain.dry_run != drain::DryRun::None,
         other => matches!(other, Command::Nodes(_) | Command::Explain(_)),
@@ -451,6 +457,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         }
         Command::Windows(_) => "windows reads only the file of the plan: use -f FILE instead of --from",
         Command::CleanNodes(_) => "clean-nodes needs a cluster: remove --from",
+        Command::Dump => "dump needs a cluster: remove --from",
         Command::Crd => "crd reads no objects: remove --from",
         Command::List
         | Command::Create(_)
@@ -490,6 +497,7 @@ fn suggest(error: clap::Error) -> clap::Error {
         "why" | "blockers" => "explain NODE",
         "pdb" | "pdbs" | "poddisruptionbudgets" => "budgets",
         "new" | "apply" | "add" => "create PLAN",
+        "export" | "save" | "snapshot" => "dump",
         "migrate" | "kured" => "import kured",
         "rerun" | "again" => "retry PLAN",
         "run" | "trigger" => "reboot --plan PLAN",

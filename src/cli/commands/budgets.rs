@@ -60,7 +60,7 @@ pub async fn run(global: &Global) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;
     let scope = source.scope(global);
     let cluster = source.read(&scope).await?;
-    let (report, blocked) = report(&cluster, &scope, Timestamp::now());
+    let (report, blocked) = report(&cluster, &scope, source.now());
     // The text of the report can then use its memory.
     drop(cluster);
     let exit = if blocked { Exit::Blocked } else { Exit::Success };

@@ -4,13 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use anyhow::Context as _;
-use jiff::Timestamp;
 
 use crate::api::{
     DrainPlan, DrainPlanStatus, Eviction, Outlook, PodPolicy, Problem, Reason, Unbudgeted, compose,
 };
 use crate::cli::args::{Explain, Format, Global, Scope, Which};
-use crate::cli::read::plans;
+use crate::cli::read::plans::{self, Known};
 use crate::cli::read::source::{Source, whole_name};
 use crate::cli::show::explain_report::ExplainReport;
 use crate::cli::show::plan_problems;
@@ -39,9 +38,9 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
         verified = try_evictions::all(live, &pods, &mut memory).await?;
     }
     // Plans only refine the answer.
-    let plans = source.plans().await.ok().flatten();
-    let knows_plans = plans.as_ref().is_some_and(|plans| plans.is_empty() || cluster.node_count() > 0);
-    let plans: Vec<DrainPlan> = plans.into_iter().flatten().filter_map(|plan| plan.0.ok()).collect();
+    let Known { plans, gaps } =
+        Known::of(source.plans().await, "the pods are judged without the rules of a plan");
+    let knows_plans = gaps.is_empty() && (plans.is_empty() || cluster.node_count() > 0);
     let settings =
         if plans.is_empty() { Settings::default() } else { source.settings().await.unwrap_or_default() };
     let policies: BTreeMap<_, _> = cluster
@@ -53,7 +52,7 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
         &memory,
         &pods,
         verified,
-        Timestamp::now(),
+        source.now(),
         &settings,
         |explainer, pod| match pod.node.as_ref().and_then(|node| policies.get(node)) {
             Some(policy) => explainer.judge(pod, policy),
@@ -61,7 +60,7 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
         },
     );
     let exit = if report.is_blocked() { Exit::Blocked } else { Exit::Success };
-    let layout = &Layout::new(global);
+    let layout = &Layout::new(global).at(source.now());
     report.flags = layout.flags.clone();
     if let Selection::Node(name, _) = &selection {
         report.problems.extend(about_node(&plans, name).cloned());

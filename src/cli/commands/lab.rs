@@ -47,12 +47,12 @@ const POLICY: &str = "frame-ancestors 'none'";
 
 pub async fn run(global: &Global, arguments: &args::Lab) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;
-    let (cluster, plans) = source::for_forecast(&source).await?;
-    let nodes = cluster.node_count();
-    let pods = cluster.pod_count_of_all();
+    let loaded = load(&source).await?;
+    let nodes = loaded.cluster.node_count();
+    let pods = loaded.cluster.pod_count_of_all();
     let lab = Arc::new(Lab {
         live: matches!(source, Source::Live(_)).then_some(source),
-        loaded: Mutex::new(Arc::new(Loaded { cluster, plans, warnings: Vec::new() })),
+        loaded: Mutex::new(Arc::new(loaded)),
         is_new: AtomicBool::new(true),
     });
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, arguments.port)).await;
@@ -66,6 +66,12 @@ pub async fn run(global: &Global, arguments: &args::Lab) -> anyhow::Result<Outco
     open_browser(url);
     axum::serve(listener, Router::new().nest(&path, pages(lab)).layer(from_fn(refuse_other_sites))).await?;
     Ok(Outcome::success(String::new()))
+}
+
+async fn load(source: &Source) -> anyhow::Result<Loaded> {
+    let cluster = source::for_forecast(source).await?;
+    let known = source::plans_for_forecast(source).await?;
+    Ok(Loaded { cluster, plans: known.plans, warnings: known.gaps })
 }
 
 /// Refuses requests of other sites. A browser names the site in `Origin`, or in `Host` if its name resolves to this machine.
@@ -101,10 +107,8 @@ impl Lab {
     async fn read_again(self: Arc<Self>) {
         let reading = tokio::task::spawn_blocking(move || {
             let Some(source) = &self.live else { return };
-            match Handle::current().block_on(source::for_forecast(source)) {
-                Ok((cluster, plans)) => {
-                    *self.loaded() = Arc::new(Loaded { cluster, plans, warnings: Vec::new() });
-                }
+            match Handle::current().block_on(load(source)) {
+                Ok(loaded) => *self.loaded() = Arc::new(loaded),
                 Err(error) => {
                     warn(&format!("the lab still shows the cluster as it was: {}", sentence(&error)));
                 }

@@ -7,6 +7,7 @@ pub mod completion;
 pub mod create;
 pub mod doctor;
 pub mod drain;
+pub mod dump;
 pub mod explain;
 pub mod forecast;
 pub mod import;

@@ -8,8 +8,8 @@ use crate::api::words::{count, list, plural, span};
 use crate::api::{Command, DrainPlan, Problem, Remedy, compose, names};
 use crate::cli::args::{Format, Global, Nodes};
 use crate::cli::read::controller_lease;
-use crate::cli::read::plans::hint_for_name;
-use crate::cli::read::source::{Source, whole_name};
+use crate::cli::read::plans::{Known, hint_for_name};
+use crate::cli::read::source::{DUMP, Source, whole_name};
 use crate::cli::show::problems::Pen;
 use crate::cli::show::{headline, plan_problems};
 use crate::cli::terminal::layout::Layout;
@@ -32,12 +32,9 @@ struct NodesReport<'a> {
 pub async fn run(global: &Global, arguments: &Nodes) -> anyhow::Result<Outcome> {
     let source = Source::open_unchecked(global).await?;
     let (mut cluster, plans) = tokio::try_join!(source.read_nodes(), read_plans(global, &source))?;
-    ensure!(
-        cluster.node_count() > 0,
-        "there are no nodes; a file for --from needs the output of kubectl get nodes,drainplans,pods -n drainplan-reboot -o json"
-    );
+    ensure!(cluster.node_count() > 0, "there are no nodes, or you may not list them; for --from, {DUMP}");
     read_agents(&source, &mut cluster).await;
-    let now = Timestamp::now();
+    let now = source.now();
     let audit = Audit::new(plans.as_deref(), now).with_agents(&cluster);
     let wanted: Vec<&str> =
         arguments.names.iter().map(|name| whole_name(&cluster, name)).collect::<Result<_, _>>()?;
@@ -70,7 +67,7 @@ pub async fn run(global: &Global, arguments: &Nodes) -> anyhow::Result<Outcome> 
     }
     let plans = plans.as_deref().unwrap_or_default();
     Outcome::of(global.output, &NodesReport { nodes: &nodes }, exit, || {
-        text(&nodes, &summary, (&cluster, plans), global.output == Format::Wide, &Layout::new(global))
+        text(&nodes, &summary, (&cluster, plans), global.output == Format::Wide, &Layout::new(global).at(now))
     })
 }
 
@@ -86,11 +83,12 @@ async fn read_agents(source: &Source, cluster: &mut Cluster) {
         Source::Live(live) => {
             live.read_pods(REBOOT_NAMESPACE, cluster).await.err().map(|error| format!("{error:#}"))
         }
-        Source::Files { .. } => cluster
-            .pods()
-            .next()
-            .is_none()
-            .then(|| format!("the files have no pods; add those of the namespace {REBOOT_NAMESPACE}")),
+        Source::Files { dump: Some(dump), .. } => {
+            dump.missing_namespaces().filter(|_| !dump.namespaces.contains(REBOOT_NAMESPACE))
+        }
+        Source::Files { .. } => {
+            cluster.pods().next().is_none().then(|| format!("the files have no pods; {DUMP}"))
+        }
     };
     if let Some(problem) = problem {
         warn(&format!("it is not known whether the reboot component works: {problem}"));
@@ -103,28 +101,18 @@ async fn read_plans(global: &Global, source: &Source) -> anyhow::Result<Option<V
         warn("you may not list DrainPlans, so the next windows and the blockers are unknown");
         return Ok(None);
     };
-    match source {
-        Source::Files { .. } if listed.is_empty() => {
-            warn("the files have no DrainPlans, so the next windows and the blockers are unknown");
-            return Ok(None);
-        }
-        Source::Live(live) if !listed.is_empty() => {
-            controller_lease::warn(global, live.once()).await;
-        }
-        _ => {}
+    if listed.is_empty() && source.may_lack_objects() {
+        warn("the files have no DrainPlans, so the next windows and the blockers are unknown");
+        return Ok(None);
     }
-    let mut plans = Vec::new();
-    for plan in listed {
-        match plan.0 {
-            Ok(plan) => plans.push(plan),
-            Err(invalid) => warn(&format!(
-                "plan {} is left out: {}",
-                invalid.metadata.name.unwrap_or_default(),
-                invalid.error
-            )),
-        }
+    if !listed.is_empty()
+        && !source.may_lack_objects()
+        && let Some(leases) = source.leases().await
+        && let Some(problem) = controller_lease::problem_of(&leases, source.now())
+    {
+        warn(&Layout::new(global).line(&problem));
     }
-    Ok(Some(plans))
+    Ok(Some(Known::readable(listed).plans))
 }
 
 pub fn summary(nodes: &[NodeReport]) -> String {

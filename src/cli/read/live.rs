@@ -16,7 +16,7 @@ use crate::cli::args::connection::Connection;
 use crate::cli::args::{Global, Scope};
 use crate::cli::terminal::output::warn;
 use crate::cli::terminal::screen::Spinner;
-use crate::cluster::{Cluster, kinds};
+use crate::cluster::{Cluster, Text, kinds};
 use crate::controller::transport::connection::url_path::segment;
 use crate::controller::transport::connection::{NoConfiguration, Pings, Target};
 use crate::controller::transport::{intermediaries, scales};
@@ -140,6 +140,11 @@ impl Live {
         lists.read_cluster_scoped::<kinds::PersistentVolume>();
         lists.read_cluster_scoped::<kinds::VolumeAttachment>();
         lists.add_to(cluster).await
+    }
+
+    /// Returns the version of the API server, if it can be read.
+    pub async fn read_version(&self) -> Option<Text> {
+        self.once.apiserver_version().await.ok().map(|it| it.git_version.into())
     }
 
     /// Adds the scales of the custom resources whose pods have a budget.

@@ -1,6 +1,7 @@
 //! What the commands read: a cluster from the API server, or files. [`source`] hides the difference.
 
 pub mod controller_lease;
+pub mod dumped;
 pub mod flux_variables;
 pub mod folders;
 pub mod kustomize;

@@ -3,13 +3,66 @@
 use anyhow::Context as _;
 use jiff::Timestamp;
 use kube::Api;
-use kube::api::{ApiResource, DynamicObject};
+use kube::api::{ApiResource, DynamicObject, ListParams};
+use kube::core::DeserializeGuard;
 use serde_json::Value;
 
 use super::live::Live;
+use super::request_errors::sentence;
 use crate::api::{DrainPlan, DrainPlanSpec};
 use crate::cli::args::Global;
+use crate::cli::terminal::output::warn;
 use crate::controller::transport::connection::url_path::segment;
+
+/// Lists the plans; `None` if the user may not do that. A cluster without their CustomResourceDefinition has none.
+pub async fn list(live: &Live) -> anyhow::Result<Option<Vec<DeserializeGuard<DrainPlan>>>> {
+    match Api::all(live.reader()).list(&ListParams::default()).await {
+        Ok(plans) => Ok(Some(plans.items)),
+        Err(kube::Error::Api(status)) if status.code == 404 => Ok(Some(Vec::new())),
+        Err(kube::Error::Api(status)) if status.code == 403 => Ok(None),
+        Err(error) => Err(anyhow::Error::new(error).context("cannot list the plans")),
+    }
+}
+
+/// The plans that are known, for a command that can go on without the others.
+pub struct Known {
+    pub plans: Vec<DrainPlan>,
+    /// Why plans may be missing, and what that means.
+    pub gaps: Vec<String>,
+}
+
+impl Known {
+    /// Takes the result of a list, and warns of each gap. `consequence` says what the command cannot do without the plans.
+    pub fn of(listed: anyhow::Result<Option<Vec<DeserializeGuard<DrainPlan>>>>, consequence: &str) -> Self {
+        let gap = match listed {
+            Ok(Some(listed)) => return Self::readable(listed),
+            Ok(None) => format!("you may not list DrainPlans, so {consequence}"),
+            Err(error) => format!("{}, so {consequence}", sentence(&error)),
+        };
+        warn(&gap);
+        Self { plans: Vec::new(), gaps: vec![gap] }
+    }
+
+    /// Keeps the plans that can be read, and warns of the others.
+    pub fn readable(listed: Vec<DeserializeGuard<DrainPlan>>) -> Self {
+        let mut known = Self { plans: Vec::new(), gaps: Vec::new() };
+        for plan in listed {
+            match plan.0 {
+                Ok(plan) => known.plans.push(plan),
+                Err(invalid) => {
+                    let gap = format!(
+                        "plan {} is left out: {}",
+                        invalid.metadata.name.unwrap_or_default(),
+                        invalid.error
+                    );
+                    warn(&gap);
+                    known.gaps.push(gap);
+                }
+            }
+        }
+        known
+    }
+}
 
 /// Reads one plan.
 pub async fn get(live: &Live, name: &str) -> anyhow::Result<DrainPlan> {

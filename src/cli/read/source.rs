@@ -4,25 +4,28 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use anyhow::Context as _;
+use drainplan_model::cluster::Dump;
+use jiff::Timestamp;
+use k8s_openapi::api::coordination::v1::Lease;
 use k8s_openapi::api::core::v1::Pod;
 use kube::api::{Api, ListParams};
 use kube::core::DeserializeGuard;
 
 use super::folders;
 use super::live::Live;
-use super::{controller_lease, kustomize};
+use super::plans::{self, Known};
+use super::{controller_lease, dumped, kustomize};
 use crate::api::{DrainPlan, syntax};
 use crate::cli::args::{Global, Scope};
 use crate::cli::terminal::output::warn;
 use crate::cli::terminal::screen::Spinner;
-use crate::cluster::{self, Cluster, Files, Notes};
+use crate::cluster::{self, Cluster, Files, Notes, ObjectKind};
 use crate::controller::transport::connection::url_path::segment;
 use crate::controller::transport::{devices, intermediaries};
 use crate::planner::Settings;
 
 /// How to create a complete dump.
-pub const DUMP: &str = "dump all objects with kubectl get pods,pdb,deploy,rs,sts,rc,ds,jobs,hpa,nodes,namespaces,pv,volumeattachments,svc,crd -A -o \
-     json --show-managed-fields, and the custom resources that own pods";
+pub const DUMP: &str = "kubectl drainplan dump writes a complete file";
 
 /// Returns warnings about kinds that the files lack although their objects refer to them. These objects may be deleted, or
 /// may be missing in the dump.
@@ -77,6 +80,7 @@ pub enum Source {
         warnings: Vec<String>,
         /// The kinds of objects that no command needs.
         other_kinds: Vec<String>,
+        dump: Option<Box<Dump>>,
     },
 }
 
@@ -84,7 +88,7 @@ impl Source {
     /// Connects to the cluster, or reads files that must have pods or budgets.
     pub async fn open(global: &Global) -> anyhow::Result<Self> {
         let mut source = Self::open_unchecked(global).await?;
-        if let Self::Files { cluster, warnings, other_kinds, .. } = &mut source {
+        if let Self::Files { cluster, warnings, other_kinds, dump: None, .. } = &mut source {
             if cluster.pods().next().is_none() && cluster.budgets().next().is_none() {
                 let only = if other_kinds.is_empty() {
                     String::new()
@@ -123,11 +127,15 @@ impl Source {
         for warning in &warnings {
             warn(warning);
         }
+        if let Some(dump) = &notes.dump {
+            dumped::introduce(dump);
+        }
         Ok(Self::Files {
             cluster: Box::new(cluster),
             plans: notes.plans,
             warnings,
             other_kinds: notes.other_kinds.into_keys().collect(),
+            dump: notes.dump,
         })
     }
 
@@ -140,29 +148,57 @@ impl Source {
         }
     }
 
+    /// Returns the record of the dump among the files.
+    pub fn dump(&self) -> Option<&Dump> {
+        match self {
+            Self::Live(_) => None,
+            Self::Files { dump, .. } => dump.as_deref(),
+        }
+    }
+
+    /// Whether these are files without a dump. An object that they lack may still exist.
+    pub fn may_lack_objects(&self) -> bool {
+        matches!(self, Self::Files { dump: None, .. })
+    }
+
+    /// Returns the time at which the objects were as they are read.
+    pub fn now(&self) -> Timestamp {
+        self.dump().map_or_else(Timestamp::now, |dump| dump.taken_at)
+    }
+
+    /// Fails for the dump of single namespaces.
+    pub fn ensure_all_namespaces(&self) -> anyhow::Result<()> {
+        anyhow::ensure!(
+            self.dump().is_none_or(|dump| dump.namespaces.is_empty()),
+            "this command needs all namespaces: run kubectl drainplan dump without -n"
+        );
+        Ok(())
+    }
+
+    /// Returns the Leases of controllers; `None` if they may not be listed.
+    pub async fn leases(&self) -> Option<Vec<Lease>> {
+        match self {
+            Self::Live(live) => controller_lease::read(live.once()).await,
+            Self::Files { dump: Some(dump), .. } => (!dump.lacks("leases")).then(|| dump.leases.clone()),
+            Self::Files { dump: None, .. } => Some(Vec::new()),
+        }
+    }
+
     /// Returns the settings of the controller, or their defaults; `None` if they may not be read.
     pub async fn settings(&self) -> Option<Settings> {
-        match self {
-            Self::Live(live) => controller_lease::settings(live.once()).await,
-            Self::Files { .. } => Some(Settings::default()),
-        }
+        Some(controller_lease::settings_of(&self.leases().await?))
     }
 
     /// Returns the plans, or `None` if they may not be listed. A cluster without the controller has none.
     pub async fn plans(&self) -> anyhow::Result<Option<Vec<DeserializeGuard<DrainPlan>>>> {
-        let live = match self {
-            Self::Live(live) => live,
-            Self::Files { plans, .. } => {
-                return Ok(Some(
-                    plans.iter().map(|json| serde_json::from_str(json)).collect::<Result<_, _>>()?,
-                ));
+        match self {
+            Self::Live(live) => plans::list(live).await,
+            Self::Files { plans, dump: Some(dump), .. } if plans.is_empty() && dump.lacks("drainplans") => {
+                Ok(None)
             }
-        };
-        match Api::all(live.reader()).list(&ListParams::default()).await {
-            Ok(plans) => Ok(Some(plans.items)),
-            Err(kube::Error::Api(status)) if status.code == 404 => Ok(Some(Vec::new())),
-            Err(kube::Error::Api(status)) if status.code == 403 => Ok(None),
-            Err(error) => Err(anyhow::Error::new(error).context("cannot list the plans")),
+            Self::Files { plans, .. } => {
+                Ok(Some(plans.iter().map(|json| serde_json::from_str(json)).collect::<Result<_, _>>()?))
+            }
         }
     }
 
@@ -207,6 +243,9 @@ impl Source {
     pub async fn read(&self, scope: &Scope) -> anyhow::Result<Cluster> {
         match self {
             Self::Live(live) => live.read(scope).await,
+            Self::Files { cluster, dump: Some(dump), .. } => {
+                Ok(dumped::narrow(Cluster::clone(cluster), dump, scope))
+            }
             Self::Files { cluster, .. } => Ok(Cluster::clone(cluster)),
         }
     }
@@ -217,24 +256,33 @@ pub fn whole_name<'a>(cluster: &'a Cluster, name: &'a str) -> anyhow::Result<&'a
     super::node_names::whole(cluster.nodes().map(|node| &*node.name), name)
 }
 
-/// Reads a cluster with all that a forecast needs, and its plans.
-pub async fn for_forecast(source: &Source) -> anyhow::Result<(Cluster, Vec<DrainPlan>)> {
-    let mut cluster = source.read(&Scope::All).await?;
+/// Reads a cluster with all that a forecast needs.
+pub async fn for_forecast(source: &Source) -> anyhow::Result<Cluster> {
+    source.ensure_all_namespaces()?;
     match source {
         Source::Live(live) => {
+            let mut cluster = live.read(&Scope::All).await?;
             live.read_volumes(&mut cluster).await?;
             cluster.set_devices(devices::read(&live.once()).await);
             cluster.set_intermediaries(intermediaries::read(&live.once()).await);
-            cluster.server_version =
-                live.once().apiserver_version().await.ok().map(|it| it.git_version.into());
-            let listed = Api::<DrainPlan>::all(live.once()).list(&ListParams::default()).await;
-            // Without the controller, there are no other plans.
-            Ok((cluster, listed.map(|list| list.items).unwrap_or_default()))
+            cluster.server_version = live.read_version().await;
+            Ok(cluster)
         }
-        Source::Files { plans, .. } => {
-            let plans = plans.iter().map(|json| serde_json::from_str(json));
-            let plans = plans.collect::<Result<_, _>>().context("--from has an invalid DrainPlan")?;
-            Ok((cluster, plans))
+        Source::Files { cluster, dump, .. } => {
+            if let Some(dump) = dump {
+                dumped::warn_of_unread(dump, &[ObjectKind::PersistentVolume, ObjectKind::VolumeAttachment]);
+            }
+            Ok(Cluster::clone(cluster))
         }
     }
+}
+
+/// Reads the plans that a forecast simulates, and warns of those that it cannot.
+pub async fn plans_for_forecast(source: &Source) -> anyhow::Result<Known> {
+    if let Source::Files { plans, dump: None, .. } = source {
+        let plans = plans.iter().map(|json| serde_json::from_str(json));
+        let plans = plans.collect::<Result<_, _>>().context("--from has an invalid DrainPlan")?;
+        return Ok(Known { plans, gaps: Vec::new() });
+    }
+    Ok(Known::of(source.plans().await, "the forecast ignores other plans, which may hold these nodes"))
 }

@@ -44,6 +44,11 @@ impl Layout {
         }
     }
 
+    /// Counts times from another instant, such as that of a dump.
+    pub fn at(self, now: Timestamp) -> Self {
+        Self { now, ..self }
+    }
+
     /// Fits the screen into the terminal, above the line that names the cluster and the prompt.
     pub fn on_one_screen(self) -> Self {
         let rows = console::Term::stdout().size_checked().map_or(0, |(rows, _)| usize::from(rows));

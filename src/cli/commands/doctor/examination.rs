@@ -48,9 +48,10 @@ impl Examination {
         names: &[String],
         cluster: &Cluster,
         remarks: Vec<Unpaused>,
+        now: Timestamp,
     ) -> DoctorReport {
         let known = self.budgets.keys().filter_map(|key| cluster.budget(key));
-        let present = Present::of(cluster, known, &self.diagnoses, Timestamp::now());
+        let present = Present::of(cluster, known, &self.diagnoses, now);
         let mut report = DoctorReport::default();
         report.cluster_flags = global.connection.cluster_flags();
         let namespace = global.namespace.iter().flat_map(|namespace| ["-n", namespace]);

@@ -8,6 +8,7 @@ mod examination;
 mod fix;
 mod inputs;
 pub mod manifests;
+mod of_dump;
 pub mod offline;
 mod operators;
 pub mod pre_stop;
@@ -19,6 +20,7 @@ mod variables;
 mod versions;
 
 use anyhow::ensure;
+use jiff::Timestamp;
 
 use crate::cli::args::{Doctor, Global, Scope};
 use crate::cli::read::live::Live;
@@ -60,7 +62,9 @@ async fn examine_and_fix(global: &Global, arguments: &Doctor, live: &Live) -> an
     let fix = Fix::of(&before, arguments);
     fix.show_spared(global);
     if !arguments.fix || fix.is_empty() {
-        return before.report(global, names, &cluster, remarks).outcome(global, arguments.strict);
+        return before
+            .report(global, names, &cluster, remarks, Timestamp::now())
+            .outcome(global, arguments.strict);
     }
     // The cluster is read again below, and two copies of a large one need much memory.
     drop(cluster);
@@ -74,7 +78,10 @@ async fn examine_and_fix(global: &Global, arguments: &Doctor, live: &Live) -> an
     let cluster = await_status::read_cluster(live, &scope, &fix).await?;
     let after = Examination::of(live, &scope, names, &cluster).await?;
     let fixed = before.fixed_in(&after);
-    after.report(global, names, &cluster, remarks).with_fixed(&fixed).outcome(global, arguments.strict)
+    after
+        .report(global, names, &cluster, remarks, Timestamp::now())
+        .with_fixed(&fixed)
+        .outcome(global, arguments.strict)
 }
 
 /// Fails for a mistyped namespace, which has no budgets and would therefore look healthy.

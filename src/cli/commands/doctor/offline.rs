@@ -13,7 +13,7 @@ use super::manifests::{self, Budgets, WorkloadName};
 use super::present_blockers::{Present, Statement};
 use super::repairs::{self, Diagnosis, Note};
 use super::report::DoctorReport;
-use super::{operators, pre_stop, providers};
+use super::{of_dump, operators, pre_stop, providers};
 use crate::api::{Finding, Reason, shell_word, visible_line};
 use crate::budget;
 use crate::cli::args::{Doctor, Global};
@@ -34,7 +34,9 @@ pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
     let namespace = global.namespace.as_deref();
     let inputs = Inputs::read(&global.from, namespace.unwrap_or("default"), &mut notes)?;
     let spinner = Spinner::start("checking the PDBs");
-    let report = check(&inputs, namespace, Timestamp::now(), &mut notes);
+    let report = of_dump::report(global, &inputs.manifests).transpose();
+    let is_dump = report.is_some();
+    let report = report.unwrap_or_else(|| check(&inputs, namespace, Timestamp::now(), &mut notes));
     drop(spinner);
     for problem in source::skipped(&notes) {
         warn(&problem);
@@ -69,7 +71,7 @@ pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
     }
     ensure!(!manifests.is_empty(), "there is no Kubernetes object to check in these files");
     report.unreadable = notes.skipped.len() + notes.more_skipped;
-    if let Some(namespace) = namespace.filter(|_| report.budgets == 0) {
+    if let Some(namespace) = namespace.filter(|_| report.budgets == 0 && !is_dump) {
         anyhow::bail!("no PodDisruptionBudget of these files is in namespace {namespace}");
     }
     report.outcome(global, arguments.strict)

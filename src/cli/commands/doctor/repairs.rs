@@ -144,7 +144,7 @@ fn holds_only_pod(cluster: &Cluster, key: &BudgetKey, finding: Finding) -> bool 
 
 /// Returns the tool that wrote a budget, and would write it again.
 fn manager(budget: &Value) -> Option<String> {
-    let release = || budget.pointer("/metadata/annotations/meta.helm.sh~1release-name")?.as_str();
+    let release = || budget.pointer("/metadata/annotations")?.get(GitManager::HELM_RELEASE)?.as_str();
     GitManager::of(budget)
         .map(|manager| manager.to_string())
         .or_else(|| Some(format!("Helm release {}", release()?)))

@@ -14,7 +14,8 @@ use kube::ResourceExt as _;
 use crate::api::{DrainPlan, PlanWarning};
 use crate::cli::args::{self, Format, Global};
 use crate::cli::read::object_fields;
-use crate::cli::read::source::{self, Source};
+use crate::cli::read::plans::Known;
+use crate::cli::read::source::{self, DUMP, Source};
 use crate::cli::show::headline;
 use crate::cli::show::problems::Pen;
 use crate::cli::steps::new_plan::manifest;
@@ -33,6 +34,9 @@ use text::{advice, first_answer};
 /// The name of a plan from flags.
 const NAMELESS: &str = "new-plan";
 
+/// The reason of a gap in the plans.
+const PLANS: &str = "DrainPlans";
+
 /// What the command line asks about.
 enum Subject {
     /// The name of a plan in the cluster.
@@ -50,13 +54,13 @@ struct Changes {
 }
 
 pub async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::Result<Outcome> {
-    let now = Timestamp::now();
     let mut subject = Subject::of(global, arguments)?;
     let source = Source::open(global).await?;
+    let now = source.now();
     let changes = read_changes(global, &source, &arguments.with)?;
     validate(&source, &subject, &changes).await?;
 
-    let (mut cluster, mut plans) = source::for_forecast(&source).await?;
+    let mut cluster = source::for_forecast(&source).await?;
     // The controller would not complete the names in a file.
     if let Subject::New(plan, _) = &mut subject
         && arguments.file.is_none()
@@ -72,7 +76,7 @@ pub async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::Result<
         match source {
             Source::Live(_) => bail!("the cluster has no nodes, or you may not list them"),
             Source::Files { .. } => {
-                bail!("the files have no nodes: they need nodes, pods, PDBs and workloads")
+                bail!("the files have no nodes; {DUMP}")
             }
         }
     }
@@ -81,10 +85,19 @@ pub async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::Result<
         maintenance: arguments.maintenance.as_ref().map(|text| text.0),
         ..Assumptions::default()
     };
-    let gaps = gaps_of_files(&source, &cluster);
-    let plan = match subject {
-        Subject::Existing(name) => name,
-        Subject::New(plan, _) => add(*plan, &mut plans, now),
+    let mut gaps = gaps_of_files(&source, &cluster);
+    let (plan, plans) = match subject {
+        Subject::Existing(name) => {
+            let plans = read_plans(&source, &mut gaps).await?;
+            let is_unknown =
+                gaps.iter().any(|gap| gap.reason == PLANS) && plans.iter().all(|it| it.name_any() != name);
+            ensure!(!is_unknown, "cannot read plan {name}; if you have its file, write -f FILE");
+            (name, plans)
+        }
+        Subject::New(plan, _) => {
+            let mut plans = read_plans(&source, &mut gaps).await?;
+            (add(*plan, &mut plans, now), plans)
+        }
         Subject::Upgrade(changes) => {
             let report =
                 upgrade::simulate(arguments.provider, changes, &source, cluster, assumptions).await?;
@@ -102,7 +115,8 @@ pub async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::Result<
     let settings = settings(&source, arguments).await;
     let question = Question { cluster, plans, plan, now, settings, assumptions };
 
-    let layout = if arguments.all { Layout::new(global) } else { Layout::new(global).on_one_screen() };
+    let layout = Layout::new(global).at(now);
+    let layout = if arguments.all { layout } else { layout.on_one_screen() };
     let pen = &Pen { layout: &layout, wording: headline::with_windows(layout.wording(), &question.plans) };
     let mut report = simulate(&question, global.output, pen)?;
     report.not_checked.extend(gaps);
@@ -112,12 +126,17 @@ pub async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::Result<
     Outcome::of(global.output, &report, exit(&report), || advice(&report, pen))
 }
 
+/// Returns the plans of the cluster, and adds a gap for those that cannot be read.
+async fn read_plans(source: &Source, gaps: &mut Vec<NotChecked>) -> anyhow::Result<Vec<DrainPlan>> {
+    let Known { plans, gaps: messages } = source::plans_for_forecast(source).await?;
+    gaps.extend(messages.into_iter().map(|message| NotChecked { reason: PLANS, pods: 0, message }));
+    Ok(plans)
+}
+
 fn gaps_of_files(source: &Source, cluster: &Cluster) -> Vec<NotChecked> {
     let Source::Files { warnings, .. } = source else { return Vec::new() };
-    let lacks_budgets = cluster.budgets().next().is_none().then(|| {
-        "the files have no PDBs, so none holds a pod in this forecast; if the cluster has some, add pdb to the kinds of the dump"
-            .to_owned()
-    });
+    let lacks_budgets = (source.may_lack_objects() && cluster.budgets().next().is_none())
+        .then(|| format!("the files have no PDBs, so none holds a pod in this forecast; {DUMP}"));
     let messages = warnings.iter().cloned().chain(lacks_budgets);
     messages.map(|message| NotChecked { reason: "Files", pods: 0, message }).collect()
 }

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use anyhow::{bail, ensure};
 use console::Style;
-use jiff::Timestamp;
 
 use crate::api::words::MAX_NAMES;
 use crate::api::{Message, Problem, ProblemSeverity};
@@ -48,7 +47,7 @@ pub async fn simulate(
     }
     let question = UpgradeQuestion {
         cluster,
-        now: Timestamp::now(),
+        now: source.now(),
         provider: provider.map(Into::into),
         changes,
         assumptions,

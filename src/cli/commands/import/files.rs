@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use drainplan_model::cluster::Dump;
 use serde_json::Value;
 
 use super::chart::{self, Release};
@@ -35,6 +36,10 @@ pub fn find(global: &Global, name: Option<&str>) -> Result<Kured> {
     for path in folders::files(&paths, &mut files.notes)? {
         files.read(&path)?;
     }
+    ensure!(
+        !files.objects.iter().any(Dump::is_record),
+        "a dump lacks the settings of kured, because they can have passwords: remove --from, so that the command reads the cluster"
+    );
     let are_named = paths.iter().all(|path| !path.is_dir());
     let skipped = source::skipped(&files.notes);
     match files.kured(global.namespace.as_deref(), name, are_named)? {

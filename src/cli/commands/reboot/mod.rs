@@ -50,7 +50,8 @@ pub async fn run(global: &Global, arguments: &Reboot) -> anyhow::Result<Outcome>
         post(live, &manifest, DryRun::Server, EXISTS).await?;
     }
 
-    let (cluster, mut plans) = source::for_forecast(&source).await?;
+    let cluster = source::for_forecast(&source).await?;
+    let mut plans = source::plans_for_forecast(&source).await?.plans;
     let plan = new_plan(serde_json::from_value(manifest.clone())?, now);
     ensure_nodes(&cluster, &plan, now, &global.connection.cluster_flags())?;
     plans.retain(|other| other.name_any() != name);
@@ -86,7 +87,7 @@ async fn ensure_controller(global: &Global, live: &Live) -> anyhow::Result<()> {
         );
         return Ok(());
     };
-    match controller_lease::problem_of(&leases) {
+    match controller_lease::problem_of(&leases, Timestamp::now()) {
         Some(problem) => bail!("a reboot needs the controller. {}", Layout::new(global).line(&problem)),
         None => Ok(()),
     }

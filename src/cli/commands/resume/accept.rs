@@ -33,7 +33,7 @@ pub async fn run(global: &Global, name: &str, yes: bool) -> anyhow::Result<Outco
         .plans()
         .await?
         .context("you may not list DrainPlans, so it is not known which nodes have a fault")?;
-    let all: Vec<DrainPlan> = all.into_iter().filter_map(|plan| plan.0.ok()).collect();
+    let all: Vec<DrainPlan> = plans::Known::readable(all).plans;
     let judge = |node: &cluster::Node| Acceptance::of(&plan, &all, node, Timestamp::now());
     let nodes = live.read_nodes().await?;
     let listed: Vec<Acceptance> = nodes.nodes().filter_map(|node| judge(node)).collect();

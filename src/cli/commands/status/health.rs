@@ -40,6 +40,9 @@ pub struct Health {
     /// What that means. It is an error if no repeating plan for reboots exists.
     #[serde(skip_serializing_if = "Option::is_none")]
     reboot_problem: Option<Problem>,
+    /// Whether the plans could not be listed.
+    #[serde(skip)]
+    pub lacks_plans: bool,
     /// Whether a Lease shows a controller that runs the plans.
     #[serde(skip)]
     has_controller: bool,
@@ -83,8 +86,10 @@ impl Health {
         cluster: &Cluster,
         plans: Option<&[DeserializeGuard<DrainPlan>]>,
     ) -> Self {
+        let now = source.now();
         let mut health = Self {
-            plans: plans.into_iter().flatten().filter_map(PlanHealth::of).collect(),
+            plans: plans.into_iter().flatten().filter_map(|plan| PlanHealth::of(plan, now)).collect(),
+            lacks_plans: plans.is_none(),
             ..Self::default()
         };
         if plans.is_none() {
@@ -93,19 +98,19 @@ impl Health {
                 .push("you may not list DrainPlans, so plans show only by the nodes that they hold");
         }
         let has_work = health.plans.iter().any(PlanHealth::needs_controller);
-        // A dump without plans may have left them out.
+        // Files without plans may have left them out.
         let mut requires_plan = plans.is_some_and(|plans| !plans.is_empty());
-        if let Source::Live(live) = source {
-            let leases = controller_lease::read(live.once()).await;
+        if !source.may_lack_objects() {
+            let leases = source.leases().await;
             requires_plan = leases.as_deref().is_none_or(controller_lease::requires_reboot_plan);
             health.chat_problem = leases.as_deref().and_then(controller_lease::chat_problem);
             match leases {
                 Some(leases) if has_work => {
-                    health.controller_problem = controller_lease::problem_of(&leases);
+                    health.controller_problem = controller_lease::problem_of(&leases, now);
                     health.has_controller = health.controller_problem.is_none();
                 }
                 Some(leases) if !leases.is_empty() => {
-                    health.controller_problem = controller_lease::why_not_running(&leases, Timestamp::now());
+                    health.controller_problem = controller_lease::why_not_running(&leases, now);
                 }
                 None if has_work => health
                     .not_checked
@@ -117,8 +122,7 @@ impl Health {
             plans.and_then(|all| all.iter().map(|it| it.0.as_ref().ok()).collect::<Option<Vec<_>>>());
         if let Some(plans) = readable {
             let is_listed = |plan: &&DrainPlan| health.plans.iter().any(|it| it.name == plan.name_any());
-            health.last_reboot =
-                later_plan::reboot(&plans, Timestamp::now()).filter(|plan| !is_listed(plan)).cloned();
+            health.last_reboot = later_plan::reboot(&plans, now).filter(|plan| !is_listed(plan)).cloned();
             for listed in health.plans.iter_mut().filter(|listed| listed.state == "Failed") {
                 let failed = listed.plan.as_ref().filter(|plan| !awaits_workload(plan));
                 listed.is_retried = failed.is_some_and(|plan| later_plan::retry(&plans, plan).is_some());
@@ -131,9 +135,8 @@ impl Health {
             if health.controller_problem.is_some() && plan.needs_controller() {
                 plan.needs_attention = true;
                 plan.messages.insert(0, "no controller runs this plan, so its status may be old".to_owned());
-            } else if matches!(source, Source::Live(_))
-                && let Some(why) =
-                    plan.plan.as_ref().and_then(|it| plan_problems::overdue(it, Timestamp::now()))
+            } else if !source.may_lack_objects()
+                && let Some(why) = plan.plan.as_ref().and_then(|it| plan_problems::overdue(it, now))
             {
                 plan.needs_attention = true;
                 plan.messages.insert(0, why.whole());
@@ -200,7 +203,7 @@ fn awaits_workload(plan: &DrainPlan) -> bool {
 }
 
 impl PlanHealth {
-    fn of(DeserializeGuard(plan): &DeserializeGuard<DrainPlan>) -> Option<Self> {
+    fn of(DeserializeGuard(plan): &DeserializeGuard<DrainPlan>, now: Timestamp) -> Option<Self> {
         let plan = match plan {
             Ok(plan) => plan,
             Err(invalid) => {
@@ -225,7 +228,6 @@ impl PlanHealth {
             Some(phase) => format!("{phase:?}"),
             None => "New".to_owned(),
         };
-        let now = Timestamp::now();
         let problems = plan_problems::of_plan(plan, now);
         Some(Self {
             name: plan.name_any(),

@@ -7,7 +7,6 @@ mod overview;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use kube::api::ListParams;
 use kube::{Api, ResourceExt as _};
 use tokio::time::{Instant, sleep};
 
@@ -41,7 +40,9 @@ pub async fn run(global: &Global, arguments: &Status) -> anyhow::Result<Outcome>
 async fn watch(global: &Global, source: &Source, live: &Live, arguments: &Status) -> anyhow::Result<Outcome> {
     let is_running =
         |plan: &DrainPlan| plan.status.as_ref().is_some_and(|it| it.phase == Some(PlanPhase::Running));
-    let running: Vec<DrainPlan> = all_plans(live).await.into_iter().filter(is_running).collect();
+    // The overview says so if the plans are not known.
+    let listed = plans::list(live).await?.into_iter().flatten();
+    let running: Vec<DrainPlan> = listed.filter_map(|plan| plan.0.ok()).filter(is_running).collect();
     if let Ok([only]) = <[DrainPlan; 1]>::try_from(running) {
         return of_plan(global, live, only, arguments).await;
     }
@@ -63,11 +64,6 @@ async fn watch(global: &Global, source: &Source, live: &Live, arguments: &Status
     }
 }
 
-/// Returns the plans, or none if they cannot be listed.
-async fn all_plans(live: &Live) -> Vec<DrainPlan> {
-    Api::all(live.once()).list(&ListParams::default()).await.map(|list| list.items).unwrap_or_default()
-}
-
 /// Shows one plan, with or without `--watch`.
 async fn of_plan(
     global: &Global,
@@ -78,7 +74,7 @@ async fn of_plan(
     // Only a controller can finish the deletion of a plan.
     let is_over = plan.has_ended() && plan.metadata.deletion_timestamp.is_none();
     let leases = if is_over { None } else { controller_lease::read(live.once()).await };
-    let problem = leases.as_deref().and_then(controller_lease::problem_of);
+    let problem = leases.as_deref().and_then(|leases| controller_lease::problem_of(leases, Timestamp::now()));
     if let Some(why) = leases.as_deref().and_then(controller_lease::chat_problem) {
         warn(&Layout::new(global).line(&why));
     }
@@ -103,7 +99,11 @@ async fn later_news(live: &Live, plan: &mut DrainPlan, layout: &Layout) -> Optio
     if !awaits_reboots && phase != PlanPhase::Failed {
         return None;
     }
-    let all = all_plans(live).await;
+    let all = plans::Known::of(
+        plans::list(live).await,
+        "it is not known whether a later plan has taken these nodes",
+    )
+    .plans;
     let all = Vec::from_iter(&all);
     if awaits_reboots {
         let later = later_plan::reboot(&all, layout.now).filter(|later| later.uid() != plan.uid())?;

@@ -78,6 +78,7 @@ struct PodReport {
 }
 
 pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {
+    source.ensure_all_namespaces()?;
     let cluster = match source.read(&Scope::All).await {
         Err(error) if request_errors::is_forbidden(&error) => anyhow::bail!(
             "status reads all namespaces, whatever -n says, and you may not do that. To see what holds the pods of one namespace, run: \
@@ -86,7 +87,7 @@ pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {
         ),
         read => read?,
     };
-    if matches!(source, Source::Files { .. }) && cluster.budgets().next().is_none() {
+    if source.may_lack_objects() && cluster.budgets().next().is_none() {
         warn(&format!("the files have no PDBs, so no pod counts as held; {DUMP}"));
     }
     anyhow::ensure!(
@@ -105,7 +106,7 @@ pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {
         plan.status.as_ref().is_some_and(|status| status.phase == Some(PlanPhase::Running))
             || holds_node(plan)
     });
-    let mut report = DrainsReport::new(&cluster, &running, Timestamp::now());
+    let mut report = DrainsReport::new(&cluster, &running, source.now());
 
     report.health = health;
     let is_blocked = report.is_blocked()
@@ -116,7 +117,9 @@ pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {
         Source::Live(live) => table::fitted(&live.target().describe(), table::width()),
         Source::Files { .. } => String::new(),
     };
-    Outcome::of(global.output, &report, exit, || report.text(&Layout::new(global)) + &context)
+    Outcome::of(global.output, &report, exit, || {
+        report.text(&Layout::new(global).at(source.now())) + &context
+    })
 }
 
 impl DrainsReport {
@@ -203,7 +206,11 @@ impl DrainsReport {
             && self.kept_cordoned.is_empty()
             && !self.health.needs_attention()
         {
-            let nothing = "No drain is in progress: no plan is running, and no node has a cordon or another sign of a drain.";
+            let nothing = if self.health.lacks_plans {
+                "No node has a cordon or another sign of a drain."
+            } else {
+                "No drain is in progress: no plan is running, and no node has a cordon or another sign of a drain."
+            };
             parts.push(if self.health.has_waiting_plan() {
                 // Its rehearsal has looked at the PDBs.
                 "No drain is in progress.\n".to_owned()

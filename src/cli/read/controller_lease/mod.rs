@@ -15,7 +15,7 @@ use crate::cli::args::Global;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output;
 use crate::planner::Settings;
-pub use annotations::{chat_problem, requires_reboot_plan, version};
+pub use annotations::{chat_problem, requires_reboot_plan, settings as settings_of, version};
 pub use find::read;
 pub use renewal::why_not_running;
 
@@ -28,12 +28,12 @@ pub async fn warn(global: &Global, client: Client) {
 
 /// Returns why no controller seems to run plans. `None` means that one does, or that Leases may not be listed.
 pub async fn problem(client: Client) -> Option<Message> {
-    problem_of(&read(client).await?)
+    problem_of(&read(client).await?, Timestamp::now())
 }
 
 /// Returns why no controller with these Leases runs plans.
-pub fn problem_of(leases: &[Lease]) -> Option<Message> {
-    if let Some(problem) = why_not_running(leases, Timestamp::now()) {
+pub fn problem_of(leases: &[Lease], now: Timestamp) -> Option<Message> {
+    if let Some(problem) = why_not_running(leases, now) {
         return Some(problem);
     }
     if annotations::is_read_only(leases) {
@@ -44,6 +44,5 @@ pub fn problem_of(leases: &[Lease]) -> Option<Message> {
 
 /// Returns the settings of the controller; `None` if Leases may not be listed.
 pub async fn settings(client: Client) -> Option<Settings> {
-    let leases = read(client).await?;
-    Some(annotations::settings(&leases))
+    Some(settings_of(&read(client).await?))
 }
