@@ -338,10 +338,10 @@ bench-scale: testbed-newest # Measures the controller on large clusters with a r
 	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "large clusters" $(BENCH) --bench scale -- --controller target/bench/drainplan-controller $(if $(PODS),--pods $(PODS)) $(if $(CHURN),--churn $(CHURN)) $(if $(ONLY),--only $(ONLY)) $(NODES)
 
-bench-budgets: testbed-newest # Measures memory and updates at 150,000 pods, and `kubectl drainplan budgets -A`.
+bench-budgets: testbed-newest # Measures memory and updates at 150,000 pods, and `kubectl drainplan budgets -A` and `dump`. [PODS=10000]
 	@$(STAGE) "memory and updates" $(BENCH) --bench cluster
 	@$(STAGE) "memory after an hour" $(BENCH) --bench cluster -- --hour
-	@$(STAGE) "budgets -A" $(BENCH) --bench budgets
+	@$(STAGE) "budgets -A and dump" $(BENCH) --bench budgets -- $(PODS)
 
 demo-selfcheck: testbed build # Checks that the demo notices a drain that ends differently.
 	@$(STAGE) "self-check of the demo" $(DEBUG)/examples/demo --selfcheck

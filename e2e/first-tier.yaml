@@ -86,6 +86,7 @@ live view: 370
 create and retry: 372
 reboot and nodes: 460
 impact: 461
+dump: 550
 
 # The model of Kubernetes
 budgets and the Eviction API: parity

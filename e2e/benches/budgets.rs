@@ -1,11 +1,13 @@
-//! Measures the CPU time of `kubectl drainplan budgets -A`, next to that of `kubectl get` for the same objects.
+//! Measures the CPU time of `kubectl drainplan budgets -A`, next to that of `kubectl get` for the same objects, and the
+//! memory of `dump`, next to that of `budgets -A`.
 //!
-//! Uses 10,000 pods with owners and budgets on a real server. Fails when the command needs more than half of the time
-//! of `kubectl get`.
+//! Uses 10,000 pods, or as many as the argument says, with owners and budgets on a real server. Fails when `budgets -A` needs more
+//! than half of the time of `kubectl get`, or `dump` more than one and a half times the memory of `budgets -A`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
+use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use harness::large::load;
@@ -13,10 +15,11 @@ use harness::large::objects;
 use load::Etcd;
 
 const NODES: usize = 5_000;
-const PODS: usize = 10_000;
+const DEFAULT_PODS: usize = 10_000;
 /// Number of runs of each command. The commands take turns.
 const RUNS: usize = 5;
 const MAX_RATIO: f64 = 0.5;
+const MAX_MEMORY_RATIO: f64 = 1.5;
 
 #[tokio::main]
 async fn main() -> ExitCode {
@@ -31,13 +34,24 @@ async fn main() -> ExitCode {
 }
 
 async fn measure() -> Result<bool> {
+    let pods = std::env::args().skip(1).find(|word| !word.starts_with('-'));
+    let pods =
+        pods.map_or(Ok(DEFAULT_PODS), |pods| pods.parse()).context("the argument is no number of pods")?;
     harness::build_programs()?;
     let plugin = harness::program("kubectl-drainplan")?;
     let testbed = Testbed::up()?;
-    eprintln!("bench: creating {PODS} pods");
+    eprintln!("bench: creating {pods} pods");
     let etcd = Etcd::of(testbed.kubeconfig.parent().context("no directory")?)?;
     etcd.nodes(&(0..NODES).map(objects::node_name).collect::<Vec<String>>(), "workers").await?;
-    etcd.pods(NODES, PODS, |_| {}).await?;
+    etcd.pods(NODES, pods, |_| {}).await?;
+    let budgets = peak_of(testbed.command(&plugin, ["budgets", "-A"]))?;
+    let dump = peak_of(testbed.command(&plugin, ["dump"]))?;
+    let times = f64::from(dump) / f64::from(budgets);
+    let is_small = times <= MAX_MEMORY_RATIO;
+    println!(
+        "peak memory on {pods} pods: dump {dump} KiB, budgets -A {budgets} KiB, {times:.2} times, at most {MAX_MEMORY_RATIO}: {}",
+        verdict(is_small)
+    );
     let (mut ours, mut theirs) = (0, 0);
     for _ in 0..RUNS {
         theirs += ticks_of(testbed.kubectl(["get", "pods,pdb,rs,sts", "-A", "-o", "json"]))?;
@@ -46,11 +60,31 @@ async fn measure() -> Result<bool> {
     let times = f64::from(ours) / f64::from(theirs);
     let holds = times <= MAX_RATIO;
     println!(
-        "user and system time on {PODS} pods, {RUNS} runs: budgets -A {ours} ticks, kubectl get {theirs} ticks, \
+        "user and system time on {pods} pods, {RUNS} runs: budgets -A {ours} ticks, kubectl get {theirs} ticks, \
          {times:.2} times, at most {MAX_RATIO}: {}",
-        if holds { "holds" } else { "DOES NOT HOLD" }
+        verdict(holds)
     );
-    Ok(holds)
+    Ok(holds && is_small)
+}
+
+fn verdict(holds: bool) -> &'static str {
+    if holds { "holds" } else { "DOES NOT HOLD" }
+}
+
+/// Returns the most resident memory of a command, in KiB. Linux shows that only while the process runs.
+fn peak_of(mut command: Command) -> Result<u32> {
+    let mut child = command.stdout(Stdio::null()).spawn().with_context(|| format!("run {command:?}"))?;
+    let mut peak = None;
+    loop {
+        let status = fs::read_to_string(format!("/proc/{}/status", child.id())).unwrap_or_default();
+        let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
+        peak = line.and_then(|line| line.trim().trim_end_matches(" kB").parse().ok()).or(peak);
+        if let Some(status) = child.try_wait()? {
+            ensure!(matches!(status.code(), Some(0 | 3)), "{command:?}: {status}");
+            return peak.context("no VmHWM");
+        }
+        std::thread::sleep(Duration::from_millis(2));
+    }
 }
 
 /// Returns the user and system time of a command, in clock ticks.

@@ -11,6 +11,7 @@ mod dead_nodes;
 mod deletions;
 mod delicate_pods;
 mod drain_command;
+mod dump;
 mod endings;
 mod fastest;
 mod fleet;
@@ -128,6 +129,7 @@ pub fn tests() -> Result<Vec<Test>> {
         standing::cases(),
         rehearsal::cases(),
         team_questions::cases(),
+        dump::cases(),
         bad_updates::cases(),
         remedies::cases(),
         library::cases(),
