@@ -23,10 +23,10 @@ impl Webhooks {
     pub(super) fn add(&mut self, kind: &str, json: &str) {
         match kind {
             "MutatingWebhookConfiguration" => {
-                self.mutating.extend(serde_json::from_str::<MutatingWebhookConfiguration>(json).ok())
+                self.mutating.extend(serde_json::from_str::<MutatingWebhookConfiguration>(json).ok());
             }
             "ValidatingWebhookConfiguration" => {
-                self.validating.extend(serde_json::from_str::<ValidatingWebhookConfiguration>(json).ok())
+                self.validating.extend(serde_json::from_str::<ValidatingWebhookConfiguration>(json).ok());
             }
             "Service" => {
                 let Ok(service) = serde_json::from_str::<Service>(json) else { return };
