@@ -101,7 +101,7 @@ fn a_reduced_object_is_read_like_the_whole_one() {
 
 #[test]
 fn the_paths_of_local_data_and_the_managers_in_git_stay() {
-    let all = Value::from_iter(objects().iter().map(reduced)).to_string();
+    let all = objects().iter().map(reduced).collect::<Value>().to_string();
     for kept in
         ["/var/lib/mysql", "DirectoryOrCreate", "/mnt/data", "sub-path", "argo-app:", "helm-release", "22:00"]
     {
