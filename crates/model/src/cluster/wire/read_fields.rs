@@ -20,7 +20,6 @@ use crate::cluster::{GitManager, ObjectKind, PreStop};
 /// A field that stays although no struct has it: the name of its parent, and its own.
 type Also = (&'static str, &'static str);
 
-const MOUNTS: [Also; 2] = [("volumeMounts", "mountPath"), ("volumeMounts", "subPath")];
 /// `doctor` names the tool that would take back the correction of a budget.
 const MANAGERS: [Also; 2] =
     [("annotations", GitManager::TRACKING_ID), ("annotations", GitManager::HELM_RELEASE)];
@@ -30,7 +29,7 @@ pub(crate) fn read_fields(kind: ObjectKind, json: &str) -> serde_json::Result<Va
     let mut object = serde_json::from_str(json)?;
     match kind {
         ObjectKind::Pod => {
-            keep::<WirePod>(json, &mut object, &MOUNTS)?;
+            keep::<WirePod>(json, &mut object, &[])?;
             keep_message(&mut object, "PodScheduled");
             keep_pauses(&mut object);
         }
