@@ -58,21 +58,21 @@ async fn leaves_the_last_node_to_the_pods(env: CaseEnv) -> Result<()> {
     let [a, b, c] = &nodes;
     env.namespace.deployment("web", 3, &Template::new()).await?;
     env.namespace.all_ready("web", 3).await?;
-    let waits = |status: &DrainPlanStatus, node: &str, reason| {
-        report(status, node).is_ok_and(|node| node.has(reason))
+    let only_the_last = |status: &DrainPlanStatus, reason: NodeReason| {
+        let is_held =
+            |node: &str| status.problems().iter().any(|it| it.reason == reason.as_str() && it.is_on(node));
+        !is_held(a) && !is_held(b) && is_held(c)
     };
 
     let mut spec = over(&nodes, "15m", "KeepCordoned");
     (spec["preflightOnly"], spec["pace"]) = (json!(true), json!({}));
     let plan = env.plan("plan", spec).await?;
-    plan.shows("the last node as blocked", TIMEOUT, |status| {
-        waits(status, b, NodeReason::PreflightOnly) && waits(status, c, NodeReason::Blocked)
-    })
-    .await?;
+    plan.shows("the last node as blocked", TIMEOUT, |status| only_the_last(status, NodeReason::Blocked))
+        .await?;
 
     plan.change(json!({"preflightOnly": false})).await?;
     plan.shows("the wait of the last node", TIMEOUT, |status| {
-        waits(status, c, NodeReason::AwaitingCapacity) && status.stall().is_some()
+        only_the_last(status, NodeReason::AwaitingCapacity) && status.stall().is_some()
     })
     .await?;
     let pods = env.namespace.all_ready("web", 3).await?;

@@ -234,7 +234,8 @@ async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Resul
     ensure!(failures.is_empty(), "{}", failures.join("\n"));
 
     testbed.kubectl(&["label", "nodes", "--all", "drainplan.dev/reboot-required=true"]).await?;
-    let plan = env.plan("weekly", weekly_spec(&json!({"windows": null, "pods": {"emptyDir": "Evict"}}))?).await?;
+    let plan =
+        env.plan("weekly", weekly_spec(&json!({"windows": null, "pods": {"emptyDir": "Evict"}}))?).await?;
     let mut left = nodes.to_vec();
     while !left.is_empty() {
         let node = plan

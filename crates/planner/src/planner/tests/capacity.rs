@@ -88,12 +88,15 @@ fn a_node_starts_if_waiting_would_not_help() {
         fleet(&[("a", 4, &[1]), ("b", 8, &[8]), ("c", 4, &[])]).plan("p", &spec(&["a", "b"], true));
     large.step();
     assert_eq!(large.in_progress(), ["a", "b"], "the pod does not fit a either");
+}
 
+#[test]
+fn a_node_that_stays_cordoned_waits_although_no_node_comes_back() {
     let mut kept = spec(&ALL, true);
     kept["afterDrain"]["then"] = json!("KeepCordoned");
     let mut kept = half_full().plan("p", &kept);
     kept.step();
-    assert_eq!(kept.in_progress(), ALL, "no node comes back");
+    assert_eq!(kept.in_progress(), ["a", "b"]);
 }
 
 #[test]
@@ -212,7 +215,7 @@ fn an_owner_without_any_pod_still_needs_room() {
 #[test]
 fn one_pod_stands_in_for_several_that_are_missing() {
     let nodes = [("a", 4, &[2, 2][..]), ("b", 4, &[2, 2]), ("c", 4, &[2]), ("d", 4, &[])];
-    let mut world = fleet(&nodes).plan("p", &spec(&["a", "b"], true));
+    let mut world = fleet(&nodes).plan("p", &all_at_once(&spec(&["a", "b"], true)));
     world.cluster.apply_workload(workload("web", 3));
     for name in ["a0", "a1", "c0"] {
         edit_pod(&mut world, name, |pod| pod.owner = Some(Arc::new(owner("web"))));

@@ -14,7 +14,7 @@ fn selecting(key: &str, operator: Operator, values: &[&str]) -> Selector {
 
 /// All nodes have the label `disk=ssd`, and a pod with this placement. They need a reboot, and `a` has its request.
 fn with_placement(placement: Placement, prepare: impl FnOnce(&mut World)) -> World {
-    let spec = weekly_spec(&json!({"pace": {"awaitReplacements": false}}));
+    let spec = weekly_spec(&all_at_once(&json!({"pace": {"awaitReplacements": false}})));
     let mut world = fleet(&NODES, "Reboot", &spec).service("web", &NODES, None);
     let placement = Some(Arc::new(placement));
     for (number, name) in NODES.into_iter().enumerate() {

@@ -20,7 +20,8 @@ fn a_claim_names_plan_run_and_time() {
 
 #[test]
 fn keeps_a_cordon_that_was_there_before() {
-    let mut world = World::new().node("a").service("web", &["a"], None).plan("p", &over(&["a"], &json!({})));
+    let mut world =
+        World::new().node("a").node("b").service("web", &["a"], None).plan("p", &over(&["a"], &json!({})));
     world.set_node("a", |node| node.unschedulable = true);
     world.run(None);
     assert_eq!(world.phase("p"), PlanPhase::Completed);
@@ -57,7 +58,8 @@ fn keeps_a_cordon_that_somebody_else_also_applied() {
 
 #[test]
 fn keep_cordoned_leaves_an_annotation_until_the_uncordon() {
-    let mut world = draining(&json!({"afterDrain": {"then": "KeepCordoned"}}));
+    let mut world =
+        draining(&json!({"afterDrain": {"then": "KeepCordoned"}, "pace": {"awaitCapacity": false}}));
     world.run(None);
     assert!(world.cordoned("a"));
     assert_eq!(world.marks("a"), BTreeMap::from([(names::KEPT_CORDONED.into(), "p".into())]));

@@ -12,7 +12,7 @@ fn draining(replicas: &[&str], changes: &Value) -> World {
     let mut world = World::new().node("a").node("b");
     world.settings.own_pod = Some(key("drainplan-0"));
     world = world.service("drainplan", replicas, None).service("web", &["a", "a"], None);
-    world = world.plan("p", &over(&["a"], changes));
+    world = world.plan("p", &over(&["a"], &all_at_once(changes)));
     for _ in 0..3 {
         world.step();
     }
@@ -173,7 +173,7 @@ fn the_controller_pod_waits_for_a_node_of_a_plan() {
     let mut world = World::new().node("a").node("b");
     world.settings.own_pod = Some(key("drainplan-0"));
     world = world.service("drainplan", &["a"], None).service("web", &["b"], None);
-    world = world.plan("p", &over(&["b", "a"], &json!({"pace": {"maxConcurrentNodes": 2}})));
+    world = world.plan("p", &over(&["b", "a"], &all_at_once(&json!({"pace": {"maxConcurrentNodes": 2}}))));
     for _ in 0..3 {
         world.step();
     }

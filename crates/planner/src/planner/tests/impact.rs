@@ -77,7 +77,7 @@ fn the_chat_hears_of_each_kind_once() {
 
 #[test]
 fn a_service_goes_to_zero_without_another_node() {
-    let mut world = weekly(&json!({})).service("web", &["a", "a"], None);
+    let mut world = weekly(&all_at_once(&json!({}))).service("web", &["a", "a"], None);
     world.after(10);
     assert!(said(&world)[0].contains("shop/web (all replicas on one node)"));
     for name in ["b", "c"] {
@@ -86,26 +86,26 @@ fn a_service_goes_to_zero_without_another_node() {
     world.after(10);
     assert!(said(&world)[0].contains("shop/web (no room on other nodes)"));
 
-    let retire = json!({"repeat": null, "nodes": {"when": null}, "afterDrain": {"waitFor": null, "then": "KeepCordoned"}});
-    let mut world = weekly(&retire).service("web", &["a", "b"], None);
+    let retire = json!({"repeat": null, "nodes": {"when": null}, "afterDrain": {"waitFor": null, "then": "KeepCordoned"},
+        "pace": {"awaitCapacity": false}});
+    let mut world = weekly(&all_at_once(&retire)).service("web", &["a", "b"], None);
     world.after(10);
     assert!(said(&world)[0].contains("shop/web (no room on other nodes)"));
 }
 
 #[test]
 fn replicas_on_two_nodes_are_named_if_they_can_leave_together() {
-    let paced = json!({"unbudgeted": "OneAtATime"});
     for (changes, is_tied, cause) in [
-        (json!({}), false, Some("replicas can gather on one node")),
-        (json!({"pods": paced}), false, None),
+        (all_at_once(&json!({})), false, Some("replicas can gather on one node")),
+        (json!({}), false, None),
         (json!({"nodes": {"when": [{"condition": "Hung"}]}}), false, None),
-        (json!({}), true, None),
+        (all_at_once(&json!({})), true, None),
+        (json!({"pace": {"maxConcurrentNodes": 2}}), true, Some("its nodes can be drained together")),
         (
-            json!({"pods": paced, "pace": {"maxConcurrentNodes": 2}}),
+            all_at_once(&json!({"pace": {"awaitReplacements": false}})),
             true,
-            Some("its nodes can be drained together"),
+            Some("replacements are not awaited"),
         ),
-        (json!({"pace": {"awaitReplacements": false}}), true, Some("replacements are not awaited")),
     ] {
         let mut world = weekly(&changes).service("web", &["a", "b"], None);
         if is_tied {

@@ -210,8 +210,8 @@ fn a_node_that_takes_no_pods_again_needs_room_for_its_pods_and_those_on_their_wa
 fn a_preflight_names_the_nodes_that_the_run_would_leave() {
     let mut world = retiring(&json!({"preflightOnly": true}));
     world.run(None);
-    let reasons = ["a", "b", "c"].map(|node| world.node_status("p", node).reason.clone().unwrap());
-    assert_eq!(reasons, ["PreflightOnly", "Blocked", "Blocked"]);
+    let is_named = |node| world.status("p").problems().iter().any(|it| it.is_error() && it.is_on(node));
+    assert_eq!(["a", "b", "c"].map(is_named), [false, true, true], "{}", world.errors());
     assert!(world.errors().contains("it would stay cordoned after its drain"), "{}", world.errors());
 }
 
@@ -220,7 +220,7 @@ fn a_node_waits_until_another_has_joined() {
     let spec = over(&["a"], &json!({"afterDrain": {"then": "KeepCordoned"}}));
     let mut world = World::new().node("a").service("web", &["a"], None).plan("p", &spec);
     world.after(30);
-    assert_eq!((world.state("a"), world.cordoned("a")), ("Pending AwaitingCapacity".to_owned(), false));
+    assert!(world.errors().starts_with("AwaitingCapacity") && !world.cordoned("a"), "{}", world.errors());
     world.set_node("b", |_| {});
     assert_eq!(evicted(world), ["web-0"]);
 }

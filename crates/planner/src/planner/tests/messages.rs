@@ -59,6 +59,7 @@ fn names_the_plan_that_holds_its_nodes() {
 fn says_that_another_plan_has_drained_the_node() {
     let mut world = World::new()
         .node("a")
+        .node("b")
         .service("web", &["a"], None)
         .plan("p", &over(&["a"], &json!({"afterDrain": {"then": "KeepCordoned"}})));
     world.run(None);

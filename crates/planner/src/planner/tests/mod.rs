@@ -489,6 +489,13 @@ fn over(nodes: &[&str], changes: &Value) -> Value {
     spec
 }
 
+/// Returns these changes of a spec, with which the replicas of a workload without a budget leave together.
+fn all_at_once(changes: &Value) -> Value {
+    let mut changes = changes.clone();
+    json_patch::merge(&mut changes, &json!({"pods": {"unbudgeted": "AllAtOnce"}}));
+    changes
+}
+
 fn evictions(requests: &[Request]) -> Vec<&str> {
     let names = requests.iter().filter_map(|action| match action {
         Request::Evict(evict) => Some(&*evict.pod.name),

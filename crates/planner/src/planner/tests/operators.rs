@@ -87,7 +87,7 @@ impl World {
 
 /// Two pods of a service and a virtual machine on node a.
 fn world(changes: &Value) -> World {
-    let mut changes = changes.clone();
+    let mut changes = all_at_once(changes);
     changes["timeouts"] = json!({"node": "1h"});
     World::new()
         .node("a")
@@ -211,7 +211,7 @@ fn uncordons_a_node_whose_operator_does_not_react() {
 #[test]
 fn all_pods_leave_before_a_storage_pod() {
     let world = World::new().node("a").node("b").service("web", &["a", "a"], None);
-    let spec = over(&["a"], &json!({"timeouts": {"node": "1h"}}));
+    let spec = over(&["a"], &all_at_once(&json!({"timeouts": {"node": "1h"}})));
     let mut world = world.operated("engine", "a", Box::default()).plan("p", &spec);
     world.steps(5);
     assert_eq!(world.evicted, ["engine refused", "web-0", "web-1"]);
@@ -279,7 +279,7 @@ fn evict_others_evicts_all_other_pods() {
         let world = World::new().node("a").node("b");
         let world =
             world.service("web", &["a", "a"], None).service("db", &["a"], Some(("maxUnavailable", 0)));
-        let mut world = world.machine("vm").plan("p", &over(&["a"], &changes));
+        let mut world = world.machine("vm").plan("p", &over(&["a"], &all_at_once(&changes)));
         world.steps(6);
         world
     };

@@ -81,9 +81,8 @@ fn a_daemon_set_that_fails_only_with_the_update_holds_the_node_which_is_uncordon
 
 #[test]
 fn a_node_with_a_fault_or_that_the_plan_keeps_is_not_uncordoned_for_the_store() {
-    for changes in [json!({"afterDrain": {"then": "KeepCordoned"}}), json!({"onNodeTimeout": "KeepCordoned"})]
-    {
-        let mut changes = changes;
+    let retires = json!({"afterDrain": {"then": "KeepCordoned"}, "pace": {"awaitCapacity": false}});
+    for mut changes in [retires, json!({"onNodeTimeout": "KeepCordoned"})] {
         json_patch::merge(&mut changes, &json!({"timeouts": {"node": "15m"}, "nodes": {"maxSignalled": 3}}));
         let mut world = before_the_store(&changes);
         evict_store(&mut world, &["a"]);

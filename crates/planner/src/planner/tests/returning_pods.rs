@@ -239,7 +239,8 @@ fn a_pod_of_a_custom_daemon_set_is_evicted_once_and_stays_when_it_has_come_back(
 
 #[test]
 fn the_pod_of_a_custom_daemon_set_does_not_refill_a_drained_node() {
-    let changes = json!({"afterDrain": {"then": "KeepCordoned"}, "pods": {"rules": [{"action": "Evict"}]}});
+    let changes = json!({"afterDrain": {"then": "KeepCordoned"}, "pods": {"rules": [{"action": "Evict"}]},
+        "pace": {"awaitCapacity": false}});
     let mut world = World::new().node("a").node("b").node("c").plan("p", &over(&["a", "b", "c"], &changes));
     world.settings.listed_done = 0;
     let pod = of_custom_set("agent-c", "c", START + SignedDuration::from_secs(20));

@@ -20,7 +20,7 @@ fn order(name: &str, order: i32) -> Value {
 
 #[test]
 fn evicts_pods_of_a_lower_order_first() {
-    let rules = json!({"pods": {"rules": [order("db", 5), order("proxy", -1)]}});
+    let rules = all_at_once(&json!({"pods": {"rules": [order("db", 5), order("proxy", -1)]}}));
     let mut world = draining(&rules, &[("db", &["a"]), ("proxy", &["a", "a"]), ("web", &["a"])]);
     assert_eq!(evictions(&world.step()), ["proxy-0", "proxy-1"]);
     assert_eq!(evictions(&world.step()).len(), 0, "they are still going");

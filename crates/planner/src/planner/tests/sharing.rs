@@ -82,7 +82,7 @@ fn plans_on_other_nodes_and_plans_that_run_once_have_their_own_slots() {
 #[test]
 fn two_plans_never_take_a_service_without_a_budget_to_zero() {
     for (awaits, evicted) in [(true, 1), (false, 2)] {
-        let pace = json!({"pace": {"awaitReplacements": awaits}});
+        let pace = all_at_once(&json!({"pace": {"awaitReplacements": awaits}}));
         let mut world = workers(&["a", "b"]).service("web", &["a", "b"], None);
         let deployment = OwnerRef { kind: "Deployment".into(), ..owner("shop") };
         world.cluster.apply_workload(Workload { kind: WorkloadKind::Deployment, ..workload("shop", 2) });

@@ -273,7 +273,7 @@ fn records_since_when_a_plan_is_suspended() {
 
 #[test]
 fn escapes_control_characters_in_foreign_text() {
-    let mut world = World::new().node("a").plan("p", &over(&["a"], &json!({})));
+    let mut world = World::new().node("a").node("b").plan("p", &over(&["a"], &json!({})));
     world.set_node("a", |node| {
         node.unschedulable = true;
         node.annotations.insert(names::KEPT_CORDONED.into(), "x\u{1b}[2J\u{202e}y".into());

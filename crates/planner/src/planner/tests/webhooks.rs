@@ -10,10 +10,8 @@ fn world(injectors: &[&str]) -> World {
     let servers = pdb("injector", "minAvailable", 0).selector.unwrap();
     let webhooks = vec![Webhook { name: "sidecar".into(), namespace: "shop".into(), servers }];
     world.cluster.set_intermediaries(Intermediaries { webhooks, ..Intermediaries::default() });
-    world.plan(
-        "p",
-        &over(&["a", "b"], &json!({"pace": {"maxConcurrentNodes": 2}, "timeouts": {"node": "1h"}})),
-    )
+    let changes = all_at_once(&json!({"pace": {"maxConcurrentNodes": 2}, "timeouts": {"node": "1h"}}));
+    world.plan("p", &over(&["a", "b"], &changes))
 }
 
 fn steps(world: &mut World) {

@@ -10,7 +10,8 @@ fn a_node_that_waits_for_room_beside_another_one_shows_that_wait() {
         .into_iter()
         .fold(Objects::nodes(&["a", "b", "c"]), |objects, node| objects.service(node, &[node; 4], 5));
     let spec = json!({"nodes": {"names": ["a", "b"]}, "afterDrain": {"waitFor": "Release"},
-        "pace": {"maxConcurrentNodes": 2, "awaitCapacity": true, "awaitReplacements": false}});
+        "pace": {"maxConcurrentNodes": 2, "awaitCapacity": true, "awaitReplacements": false},
+        "pods": {"unbudgeted": "AllAtOnce"}});
     let nodes = forecast(&objects.ask(&spec)).unwrap().nodes;
     let for_room = |node: usize| -> i64 {
         let waits = nodes[node].waits.iter().filter(|wait| wait.reason == "AwaitingCapacity");

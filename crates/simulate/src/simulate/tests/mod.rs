@@ -359,7 +359,9 @@ fn drains_a_node_while_the_watch_of_pods_is_delayed() {
     }
     react(&mut world.state);
     world.run(after(30));
-    world.apply(ScenarioStep::CreatePlan(Box::new(plan("p", &over(&["a"])))));
+    let mut spec = over(&["a"]);
+    spec["pods"] = json!({"unbudgeted": "AllAtOnce"});
+    world.apply(ScenarioStep::CreatePlan(Box::new(plan("p", &spec))));
     let mut evictions: BTreeMap<Text, usize> = BTreeMap::new();
     while world.step(after(90)) {
         for fact in world.take_trace() {

@@ -155,7 +155,7 @@ fn the_drain_policy_decides_about_the_node_with_the_last_replica() {
 
 #[test]
 fn the_plan_of_the_chart_keeps_one_of_two_replicas_ready() {
-    for (changes, fewest) in [(json!({}), 1), (json!({"pods": null}), 0)] {
+    for (changes, fewest) in [(json!({}), 1), (json!({"pods": {"unbudgeted": "AllAtOnce"}}), 0)] {
         let mut world = cluster(2, WorkloadSetup::deployment("shop", "web", 2));
         patch_day(&mut world, &changes);
         let mut seen = 2;
