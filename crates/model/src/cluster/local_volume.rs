@@ -1,6 +1,6 @@
 //! The volumes of a pod that keep data on the disk of its node.
 
-use super::{Pod, Text};
+use super::Text;
 
 /// An emptyDir volume, or a `hostPath` volume with data.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -25,23 +25,5 @@ impl LocalVolume {
     #[must_use]
     pub fn named(name: &str, kind: LocalKind) -> Self {
         Self { name: name.into(), path: format!("/{name}").into(), kind }
-    }
-}
-
-impl Pod {
-    /// Returns its emptyDir volumes.
-    pub fn empty_dirs(&self) -> impl Iterator<Item = &LocalVolume> {
-        self.local_volumes.iter().filter(|volume| volume.kind != LocalKind::HostPath)
-    }
-
-    /// Whether it has an emptyDir volume.
-    #[must_use]
-    pub fn has_empty_dir(&self) -> bool {
-        self.empty_dirs().next().is_some()
-    }
-
-    /// Returns its `hostPath` volumes with data.
-    pub fn host_paths(&self) -> impl Iterator<Item = &LocalVolume> {
-        self.local_volumes.iter().filter(|volume| volume.kind == LocalKind::HostPath)
     }
 }

@@ -23,6 +23,8 @@ mod git_manager;
 mod index;
 mod intermediaries;
 mod interner;
+#[cfg(test)]
+mod job_tests;
 mod karpenter;
 mod kind;
 mod labels;

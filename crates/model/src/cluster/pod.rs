@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{Labels, LocalVolume, NodeTerm, Placement, Text};
+use super::{Labels, LocalKind, LocalVolume, NodeTerm, Placement, Text};
 use crate::api::{after, names};
 
 /// The finalizer with which the Job controller keeps a pod until it has counted it. Without it the count would be wrong.
@@ -242,6 +242,22 @@ const START_LIMIT: SignedDuration = SignedDuration::from_mins(10);
 const STEADY: SignedDuration = SignedDuration::from_mins(10);
 
 impl Pod {
+    /// Returns its emptyDir volumes.
+    pub fn empty_dirs(&self) -> impl Iterator<Item = &LocalVolume> {
+        self.local_volumes.iter().filter(|volume| volume.kind != LocalKind::HostPath)
+    }
+
+    /// Whether it has an emptyDir volume.
+    #[must_use]
+    pub fn has_empty_dir(&self) -> bool {
+        self.empty_dirs().next().is_some()
+    }
+
+    /// Returns its `hostPath` volumes with data.
+    pub fn host_paths(&self) -> impl Iterator<Item = &LocalVolume> {
+        self.local_volumes.iter().filter(|volume| volume.kind == LocalKind::HostPath)
+    }
+
     /// Whether the pod has a finalizer that Kubernetes does not remove by itself.
     #[must_use]
     pub fn has_foreign_finalizer(&self) -> bool {
