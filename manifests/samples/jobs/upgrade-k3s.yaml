@@ -81,11 +81,10 @@ spec:
   # pace: {allowControlPlaneOutage: true}
   # The first failed node ends the current run, so that a corrected version takes effect at once. A failed upgrade always stops the plan.
   maxFailedNodes: 0
-  pods:
-    # Uncomment the next line to only cordon each node. Its pods are not evicted, and keep running while k3s restarts.
-    # rules: [{action: Skip}]
-    # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
-    # emptyDir: Evict
+  # Uncomment the next line to only cordon each node. Its pods are not evicted, and keep running while k3s restarts.
+  # pods: {rules: [{action: Skip}]}
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
+  # pods: {emptyDir: Evict}
   timeouts:
     node: 15m
     maintenance: 20m
