@@ -659,9 +659,9 @@ spec:
                     type: boolean
                   awaitCapacity:
                     description: |-
-                      If true, a node waits while the cluster has no free capacity for its pods. The node waits only if the nodes in progress
-                      will bring enough capacity back. So the plan may drain fewer nodes at once than maxConcurrentNodes allows. Default: false;
-                      true with order: Fastest.
+                      If true, a node waits while the cluster has no free capacity for its pods, if the nodes in progress will bring enough capacity
+                      back. So the plan may drain fewer nodes at once than maxConcurrentNodes allows. A node that stays cordoned or is deleted always
+                      waits for capacity, unless you write false. See docs/reference/pace.md#free-capacity. Default: false; true with order: Fastest.
                     type: boolean
                   awaitReplacements:
                     description: |-
@@ -766,8 +766,8 @@ spec:
                     type: string
                   emptyDir:
                     description: |-
-                      Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. See
-                      docs/reference/blocked-pods.md#data-in-emptydir-volumes. Default: Refuse.
+                      Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. The field does not apply to
+                      hostPath volumes. See docs/reference/blocked-pods.md#data-on-the-node. Default: Refuse.
 
                       Possible enum values:
                        - `Refuse`: Do not evict these pods. They block the drain of their node.
@@ -810,7 +810,7 @@ spec:
                             What to do with the pods that match the rule.
 
                             Possible enum values:
-                             - `Evict`: Evict these pods.
+                             - `Evict`: Evict these pods, even if they lose the data in a hostPath volume or on a node that is deleted, or if their Job then fails.
                              - `Skip`: Leave these pods on the node. The node counts as empty although they still run.
                              - `AwaitCompletion`: Wait until these pods have finished, instead of evicting them.
                              - `AwaitOperator`: Cordon the node, and wait until the operator of these pods has moved them. timeouts.operator limits the wait. This action applies only if the PodDisruptionBudget of the pods never allows an eviction. Otherwise the plan evicts the pods.
@@ -1000,10 +1000,10 @@ spec:
                     type: string
                   unbudgeted:
                     description: |-
-                      How to evict pods that no PodDisruptionBudget selects. Default: AllAtOnce.
+                      How to evict pods that no PodDisruptionBudget selects. Default: OneAtATime.
 
                       Possible enum values:
-                       - `AllAtOnce`: Evict all these pods at once.
+                       - `AllAtOnce`: Evict all these pods at once. A workload whose replicas share a node is then down until they have started again.
                        - `OneAtATime`: Evict one pod of each workload at a time. Evict the next pod when the replacement of the previous pod is Ready. The plan does not wait for a replacement that fits on no node, unless it knows of an autoscaler.
                     enum:
                     - AllAtOnce
@@ -1401,8 +1401,8 @@ spec:
               rule: "!has(self.nodes.maxSignalled) || (has(self.repeat) && self.repeat == 'WhenNeeded') || (has(self.nodes.when) && self.nodes.when.exists(signal, !has(signal.label)))"
             - message: "Karpenter replaces only nodes that have drifted: with afterDrain.waitFor: Replacement, set nodes.when: [{label: drainplan.dev/replacement-required}]"
               rule: "!has(self.afterDrain) || !has(self.afterDrain.waitFor) || self.afterDrain.waitFor != 'Replacement' || (has(self.nodes.when) && size(self.nodes.when) == 1 && has(self.nodes.when[0].label) && self.nodes.when[0].label == 'drainplan.dev/replacement-required')"
-            - message: "Karpenter drains and deletes these nodes: with afterDrain.waitFor: Replacement, remove jobs, onNodeTimeout, timeouts.operator, timeouts.termination, pace.order, pace.awaitCapacity, afterDrain.awaitVolumesDetached, afterDrain.leaveLoadBalancers, afterDrain.then: KeepCordoned, and all of pods but daemonSetBudgets and rules with AwaitOperator"
-              rule: "!has(self.afterDrain) || !has(self.afterDrain.waitFor) || self.afterDrain.waitFor != 'Replacement' || !((has(self.pods) && (has(self.pods.unmanaged) || has(self.pods.emptyDir) || has(self.pods.protected) || has(self.pods.gracePeriodSeconds) || has(self.pods.whenBlocked) || has(self.pods.surge) || has(self.pods.unbudgeted) || has(self.pods.unbudgetedWait) || (has(self.pods.rules) && self.pods.rules.exists(rule, rule.action != 'AwaitOperator')))) || has(self.jobs) || has(self.onNodeTimeout) || (has(self.timeouts) && (has(self.timeouts.operator) || has(self.timeouts.termination))) || (has(self.pace) && (has(self.pace.order) || has(self.pace.awaitCapacity))) || has(self.afterDrain.awaitVolumesDetached) || has(self.afterDrain.leaveLoadBalancers) || (has(self.afterDrain.then) && self.afterDrain.then == 'KeepCordoned'))"
+            - message: "Karpenter drains and deletes these nodes: with afterDrain.waitFor: Replacement, remove jobs, onNodeTimeout, timeouts.operator, timeouts.termination, pace.order, pace.awaitCapacity, afterDrain.awaitVolumesDetached, afterDrain.leaveLoadBalancers, afterDrain.then: KeepCordoned, and all of pods but daemonSetBudgets and rules with Evict or AwaitOperator"
+              rule: "!has(self.afterDrain) || !has(self.afterDrain.waitFor) || self.afterDrain.waitFor != 'Replacement' || !((has(self.pods) && (has(self.pods.unmanaged) || has(self.pods.emptyDir) || has(self.pods.protected) || has(self.pods.gracePeriodSeconds) || has(self.pods.whenBlocked) || has(self.pods.surge) || has(self.pods.unbudgeted) || has(self.pods.unbudgetedWait) || (has(self.pods.rules) && self.pods.rules.exists(rule, !(rule.action in ['Evict', 'AwaitOperator']))))) || has(self.jobs) || has(self.onNodeTimeout) || (has(self.timeouts) && (has(self.timeouts.operator) || has(self.timeouts.termination))) || (has(self.pace) && (has(self.pace.order) || has(self.pace.awaitCapacity))) || has(self.afterDrain.awaitVolumesDetached) || has(self.afterDrain.leaveLoadBalancers) || (has(self.afterDrain.then) && self.afterDrain.then == 'KeepCordoned'))"
           status:
             default:
               observedGeneration: -1
