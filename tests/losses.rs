@@ -17,7 +17,7 @@ fn the_last_worker_waits_unless_the_plan_accepts_pods_without_a_node() {
 #[test]
 fn each_database_on_a_host_path_blocks_its_node_until_a_rule_gives_it_up() {
     let command = "forecast --from workers-host-data.json --nodes n1";
-    let texts = ["d/pg-r-0", "(/srv/pg)", "d/mysql-r-0", "(/usr/local/mysql/data)", "action: Evict"];
+    let texts = ["2 pods cannot be evicted", "d/mysql-r-0", "(/usr/local/mysql/data)", "action: Evict"];
     says(command, 3, &texts);
     says(&format!("{command} --delete-emptydir-data"), 3, &texts);
     let texts = ["2 workloads can start on another node, without the data"];

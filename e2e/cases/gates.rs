@@ -11,7 +11,7 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::case::{Case, alone, shared};
-use super::support::{TIMEOUT, idles, over, report, says};
+use super::support::{TIMEOUT, idles, over, report, says, without_room};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -112,7 +112,9 @@ async fn waits_for_replacements_before_the_next_node(env: CaseEnv) -> Result<()>
     let pods = env.namespace.all_ready("web", 4).await?;
     let record = env.record_nodes().await?;
 
-    let plan = env.plan("plan", over(&[a.clone(), b.clone()], "15m", "KeepCordoned")).await?;
+    let mut spec = without_room(over(&[a.clone(), b.clone()], "15m", "KeepCordoned"));
+    spec["pods"] = json!({"unbudgeted": "AllAtOnce"});
+    let plan = env.plan("plan", spec).await?;
     let short = "Deployment web has 2 of 4 pods Ready: the scheduler finds no node for web-";
     says(&plan, &["why no other node starts: ", "pace.awaitReplacements", short]).await?;
     idles(&plan).await?;

@@ -29,7 +29,7 @@ async fn keeps_pods_with_their_host_data(env: CaseEnv) -> Result<()> {
     }
     env.nodes(["spare"], 110).await?;
     let watched = env.record_nodes().await?;
-    answers(&env, &format!("drain {a}"), 1, &["hostPath volumes have data of", "--delete-emptydir-data"])
+    answers(&env, &format!("drain {a}"), 3, &["hostPath volumes have data of", "--delete-emptydir-data"])
         .await?;
     let dry_run = format!("drain {a} --delete-emptydir-data --dry-run=client");
     answers(&env, &dry_run, 0, &["hostPath volume host (/usr/local/mysql/data) stays behind"]).await?;

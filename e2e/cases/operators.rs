@@ -16,7 +16,7 @@ use tokio::sync::watch;
 
 use super::case::{Case, shared};
 use super::new_plans::answers;
-use super::support::{TIMEOUT, over, report};
+use super::support::{TIMEOUT, over, report, without_room};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -233,7 +233,7 @@ async fn storage_operator_releases_the_node(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
 
     let watched = record_pods(&env).await?;
-    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", without_room(over(&nodes, "15m", "KeepCordoned"))).await?;
     env.shows("AwaitingOperator/MayClear/runs", &plan, "engine-0").await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure_evictions(&env, 3, 1)?;

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::case::{Case, shared};
-use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
+use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting, without_room};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -40,6 +40,7 @@ async fn finished_pods_do_not_block_a_node(env: CaseEnv) -> Result<()> {
     let finished = finished.await?;
     env.namespace.deployment("web", 1, &Template::new()).await?;
     env.namespace.all_ready("web", 1).await?;
+    env.nodes(["spare"], 110).await?;
 
     let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
@@ -77,7 +78,7 @@ async fn bare_pods_and_local_data_need_permission(env: CaseEnv) -> Result<()> {
         env.ensure_untouched(&watched, node)?;
     }
 
-    let mut allowing = over(&nodes, "15m", "KeepCordoned");
+    let mut allowing = without_room(over(&nodes, "15m", "KeepCordoned"));
     if let Some(spec) = allowing.as_object_mut() {
         spec.insert("pods".to_owned(), json!({"unmanaged": "Evict", "emptyDir": "Evict"}));
     }

@@ -167,8 +167,13 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
     answers(&env, "status", 3, &["6 of 6 nodes have no working reboot component"]).await?;
     answers(&env, &format!("forecast {}", env.named("weekly")), 3, &["no working reboot component"]).await?;
     // What one rehearsal finds is one message, and each finding is told once.
-    let findings =
-        ["would be blocked", "nearest label", "no working reboot component", "no Ready pod for a while"];
+    let findings = [
+        "would be blocked",
+        "nearest label",
+        "no working reboot component",
+        "no Ready pod for a while",
+        "will be deleted",
+    ];
     let mut told = chat.has(2).await?;
     while !findings.iter().all(|finding| told.concat().contains(finding)) {
         told = chat.has(told.len() + 1).await?;

@@ -284,7 +284,7 @@ fn wrong_maintenance() -> Vec<Wrong> {
             "only nodes that have drifted",
         ),
         wrong(replacing(json!({"pods": {"emptyDir": "Evict"}})), NO_EFFECT),
-        wrong(replacing(json!({"pods": {"rules": [{"action": "Evict"}]}})), NO_EFFECT),
+        wrong(replacing(json!({"pods": {"rules": [{"action": "Skip"}]}})), NO_EFFECT),
         wrong(replacing(json!({"pace": {"order": "Fastest"}})), NO_EFFECT),
         wrong(json!({"pace": {"canary": {"nodes": 0}}}), "should be greater than or equal to 1"),
         wrong(json!({"pace": {"canary": {"nodes": 51}}}), "should be less than or equal to 50"),

@@ -14,6 +14,12 @@ pub fn over(nodes: &[String], node_timeout: &str, then: &str) -> Value {
     json!({"nodes": {"names": nodes}, "timeouts": {"node": node_timeout}, "afterDrain": {"then": then}})
 }
 
+/// Lets a plan keep nodes cordoned although their pods have no other node.
+pub fn without_room(mut spec: Value) -> Value {
+    spec["pace"]["awaitCapacity"] = json!(false);
+    spec
+}
+
 /// Starts a plan when its preflight finds all nodes blocked. The controller may see a new plan before it sees the newest pods.
 pub async fn blocked_plan(env: &CaseEnv, suffix: &str, mut spec: Value) -> Result<PlanRun> {
     spec["preflightOnly"] = json!(true);

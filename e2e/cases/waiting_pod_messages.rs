@@ -15,7 +15,7 @@ use serde_json::{Map, Value, json};
 
 use super::case::{Case, alone, shared};
 use super::paste::paste;
-use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
+use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting, without_room};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -209,7 +209,7 @@ async fn job_under_max_unavailable_fails_the_budget(env: CaseEnv) -> Result<()> 
         })
         .await?;
 
-    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", without_room(over(&nodes, "15m", "KeepCordoned"))).await?;
     plan.times_out_after("node", env.shows("BudgetSyncFailed/MayClear", &plan, "web-")).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let report = report(&status, nodes.first().context("no node")?)?;
