@@ -4,6 +4,7 @@
 
 mod anomalies;
 mod checks;
+mod departed;
 mod evictions;
 mod expectations;
 mod heartbeats;
@@ -13,6 +14,7 @@ mod watch_gaps;
 
 pub use anomalies::{Anomaly, FirstSeen};
 pub use checks::{CheckAnswer, CheckAnswers, CheckQuery, ObjectsQuery, Sample, Template};
+pub use departed::Departed;
 pub use evictions::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
 pub use expectations::{ExpectedCourse, Saving, Terminations};
 pub use heartbeats::{Heartbeat, Heartbeats};
@@ -49,6 +51,8 @@ pub struct Memory {
     pub watch_gaps: WatchGaps,
     /// How long deleted pods took to be gone.
     pub terminations: Terminations,
+    /// Pods that are gone, and whose replacements may not have a node yet.
+    pub departed: Departed,
     /// How the plans will go, by their uids. A simulation beside the main loop says so.
     pub expected: HashMap<String, ExpectedCourse>,
     /// The results of checks, and the state of the templates of Jobs.
@@ -76,6 +80,7 @@ impl Memory {
     /// Removes outdated entries.
     pub fn expire(&mut self, now: Timestamp) {
         self.evictions.expire(now);
+        self.departed.expire(now);
         self.probes.expire(now);
         self.jobs.expire(now);
         self.refused_cordons.retain(|_, (at, _)| *at + REFUSED_CORDON_LIMIT > now);
@@ -90,6 +95,10 @@ impl Memory {
         for news in cluster.take_news() {
             match news {
                 News::PodLeaving { uid } => self.evictions.pod_gone(&uid),
+                News::PodDeleted(pod) => {
+                    self.evictions.pod_gone(&pod.uid);
+                    self.departed.add(cluster, pod);
+                }
                 News::PodBound { node } => self.evictions.pod_bound(&node),
                 News::PodReady { namespace } => self.evictions.pod_ready(&namespace),
                 News::BudgetApplied(budget) => self.evictions.budget_changed(&budget),

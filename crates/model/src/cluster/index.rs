@@ -218,7 +218,7 @@ impl Cluster {
         if !self.pods.contains_key(&key.namespace) {
             self.pods_by_budget.forget_namespace(&key.namespace);
         }
-        self.report(|| News::PodLeaving { uid: old.uid.clone() });
+        self.report(|| News::PodDeleted(old));
     }
     /// Removes the pod with this uid because the API server does not find it (404). The watch, which is behind, may still
     /// show it.

@@ -3,10 +3,11 @@
 //! Say a plan keeps `a`, `b` and `c` cordoned. The pods of `a` and `b` move to `c`, and `c` waits until somebody uncordons or adds a node.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use super::spare_room;
 use crate::api::{Message, NodeReason, NodeSignal};
-use crate::cluster::{Node, Text};
+use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;
@@ -44,7 +45,7 @@ impl<'a> LastingRoom<'a> {
     pub fn take(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) {
         // Otherwise the first count finds this node among those in progress.
         if let Some(vacancies) = &mut self.0 {
-            vacancies.take(node, &would_leave(draft, ctx, node));
+            vacancies.take(node, &needing_room(draft, ctx, node));
         }
     }
 
@@ -57,9 +58,21 @@ impl<'a> LastingRoom<'a> {
             let loads = &mut ctx.cache.known_capacity.borrow_mut().loads;
             Vacancies::new(ctx.cluster, loads, &away, &[node], &spare_room::moving(draft, ctx))
         });
-        let shortage = vacancies.stranded(node, &would_leave(draft, ctx, node))?;
+        let shortage = vacancies.stranded(node, &needing_room(draft, ctx, node))?;
         Some(messages::no_room_for_good(&shortage, draft.plan.spec.expects_new_nodes()))
     }
+}
+
+/// Returns the pods that the plan would evict, and those that are restarting. Such a pod stands in for its replacement until that has a node.
+fn needing_room(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Vec<Arc<Pod>> {
+    let cluster = ctx.cluster;
+    let is_missed = |pod: &&Arc<Pod>| {
+        let owner = pod.owner.as_ref().and_then(|owner| cluster.workload(&owner.uid));
+        owner.is_some_and(|owner| cluster.count_pods_of(&owner.uid).placed < owner.replicas)
+    };
+    let terminating = cluster.pods_on(&node.name).filter(|pod| pod.terminating());
+    let restarting = terminating.chain(ctx.memory.departed.of_node(&node.name)).filter(is_missed);
+    restarting.cloned().chain(would_leave(draft, ctx, node)).collect()
 }
 
 /// Holds a node in a preflight if the run would hold it, after the nodes before it have sent their pods to the others.
