@@ -106,7 +106,7 @@
     another node, without that data. No rule in spec.pods.rules allows that.
   remedy: >-
     tie the pod to its node with a nodeSelector for kubernetes.io/hostname, or move the data to a volume that other
-    nodes can use; if the pod may lose this data, add a rule for it with action: Evict to spec.pods.rules
+    nodes can use; if the pod may lose this data, add a rule for it with action: Evict at the top of spec.pods.rules
   kind: Other
   case: 540
   explain: otherwise
@@ -138,7 +138,7 @@
     pod has finished, at most for spec.timeouts.node.
   remedy: >-
     wait until the pod has finished, with a longer spec.timeouts.node if needed; if the Job may fail, add a rule for
-    its pods with action: Evict to spec.pods.rules
+    its pods with action: Evict at the top of spec.pods.rules
   kind: Wait
   case: 327
   explain: otherwise

@@ -14,7 +14,7 @@ use crate::planner::remedies;
 /// How many causes are shown.
 const MAX_CAUSES: usize = 20;
 
-/// Whether waiting helps, the reason, and the namespace with its budgets unless one remedy helps in all namespaces.
+/// Whether waiting helps, the reason, and what else pods must share: the remedy for their data, or their namespace with its budgets.
 type Cause<'r> = (Reverse<Option<Outlook>>, Reason, Option<(&'r str, &'r [String])>);
 
 pub fn text(report: &ExplainReport, pen: &Pen<'_>) -> String {
@@ -45,8 +45,12 @@ pub fn text(report: &ExplainReport, pen: &Pen<'_>) -> String {
 
 fn cause_of(pod: &PodReport, reason: Reason) -> Cause<'_> {
     let budgets: &[String] = if reason.is_about_budgets() { &pod.eviction.budgets } else { &[] };
-    let is_general = matches!(reason, Reason::LocalData | Reason::Unmanaged | Reason::Terminating);
-    (Reverse(pod.outlook), reason, (!is_general).then_some((&*pod.namespace, budgets)))
+    let shared = match reason {
+        Reason::LocalData => pod.step.as_ref().map(|step| (step.text.as_str(), budgets)),
+        Reason::Unmanaged | Reason::Terminating => None,
+        _ => Some((&*pod.namespace, budgets)),
+    };
+    (Reverse(pod.outlook), reason, shared)
 }
 
 fn problem(reason: Reason, pods: &[&PodReport]) -> Option<Problem> {

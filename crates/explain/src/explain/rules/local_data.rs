@@ -2,7 +2,7 @@
 
 use super::case::Case;
 use super::selection::rule;
-use crate::api::{Eviction, Message, Outlook, PodAction, PodPolicy, PodRule, Remedy, compose};
+use crate::api::{CountsOn, Eviction, Message, Outlook, PodAction, PodPolicy, PodRule, Remedy, compose};
 use crate::cluster::{Cluster, LocalKind, LocalVolume, Pod, Text};
 use crate::explain::facts::local_data::data_left_behind;
 use crate::explain::judgement::{Explanation, Treatment};
@@ -99,18 +99,22 @@ fn of_empty_dirs(policy: &PodPolicy, volumes: &[&Text]) -> (Message, Remedy) {
 }
 
 fn of_others(policy: &PodPolicy, volumes: &[String]) -> (Message, Remedy) {
+    const ELSEWHERE: &str = "its replacement can start on another node, without that data";
+    const MOVE: &str = "move the data to a volume that other nodes can use";
     let (loss, keep) = if policy.deletes_nodes {
-        ("that data is deleted with the node", "move the data to a volume that other nodes can use")
+        ("that data is deleted with the node", MOVE)
+    } else if policy.counts_on == CountsOn::None {
+        (ELSEWHERE, MOVE)
     } else {
         (
-            "its replacement can start on another node, without that data",
+            ELSEWHERE,
             "tie the pod to its node with a nodeSelector for kubernetes.io/hostname, or move the data to a volume that other nodes can use",
         )
     };
     let (refused, remedy) = if policy.is_command {
         ("This drain does not allow that without --delete-emptydir-data", with_flag())
     } else {
-        let allow = "if the pod may lose this data, add a rule for it with action: Evict to spec.pods.rules";
+        let allow = "if the pod may lose this data, add a rule for it with action: Evict at the top of spec.pods.rules";
         ("No rule in spec.pods.rules allows that", Remedy::other(format!("{keep}; {allow}")).or_edit_plan())
     };
     let volumes = messages::list(volumes, ToString::to_string);

@@ -265,7 +265,7 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
             ),
             remedy: Remedy::wait(
                 "wait until the pod has finished, with a longer spec.timeouts.node if needed; if the Job may fail, add a rule for its pods \
-                 with action: Evict to spec.pods.rules",
+                 with action: Evict at the top of spec.pods.rules",
             )
             .or_edit_plan(),
         });
