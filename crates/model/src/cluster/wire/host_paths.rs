@@ -11,6 +11,9 @@ use super::resources::Mount;
 /// The directories of sockets, logs and devices. They mean the same on a node and in a container.
 const NO_DATA: [&str; 6] = ["/dev", "/proc", "/run", "/sys", "/var/log", "/var/run"];
 
+/// The directories in which udisks and others mount disks.
+const DISKS: [&str; 4] = ["/run/media", "/run/mnt", "/var/run/media", "/var/run/mnt"];
+
 /// The directories in which a machine has its own programs and settings.
 const OF_MACHINE: [&str; 24] = [
     "/bin",
@@ -70,7 +73,7 @@ impl HostPath {
         let on_node = normalized(&[&self.path, &mount.sub_path]);
         let is_special = matches!(self.kind.as_str(), "Socket" | "CharDevice" | "BlockDevice")
             || on_node.rsplit_once('.').is_some_and(|(_, end)| matches!(end, "sock" | "socket"))
-            || is_below(&on_node, &NO_DATA)
+            || (is_below(&on_node, &NO_DATA) && !is_below(&on_node, &DISKS))
             || is_below(&normalized(&[&mount.path]), &NO_DATA);
         // Each distribution has another place for the kubelet's directory, in which the sockets of CSI drivers are.
         let is_of_machine = is_below(&on_node, &OF_MACHINE)
@@ -112,6 +115,7 @@ mod tests {
             "/data/postgres",
             "/library",
             "/usr/local/mysql/data",
+            "/run/media/me/disk/db",
             "/etc/letsencrypt",
             "/tmp/hostpath-provisioner/db",
             "/data/kafka/logs",
