@@ -83,8 +83,8 @@ async fn a_dump_has_no_password_and_gives_the_same_answers(env: CaseEnv) -> Resu
         "nodes".to_owned(),
         "forecast".to_owned(),
     ];
-    let of_plan = format!("forecast {}", plan.name);
-    for command in commands.iter().chain([&of_plan]) {
+    let of_plan = ["forecast", "status"].map(|command| format!("{command} {}", plan.name));
+    for command in commands.iter().chain(&of_plan) {
         agrees(&env, command, "").await?;
     }
 

@@ -452,8 +452,8 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
     }
     let problem = match &cli.command {
         Command::Drain(_) => "drain needs a cluster: remove --from",
-        Command::Status(Status { plan: Some(_), .. }) => {
-            "status reads the plan from a cluster: remove --from"
+        Command::Status(Status { plan: Some(_), watch: true, .. }) => {
+            "status --watch needs a cluster: remove --from"
         }
         Command::Windows(_) => "windows reads only the file of the plan: use -f FILE instead of --from",
         Command::CleanNodes(_) => "clean-nodes needs a cluster: remove --from",

@@ -208,7 +208,7 @@ fn refuses_contradicting_arguments() {
         "kubectl-drainplan budgets -o wide",
         "kubectl-drainplan explain --all --verify --from a.yaml",
         "kubectl-drainplan budgets --from a.yaml --context c",
-        "kubectl-drainplan status kernel --from a.yaml",
+        "kubectl-drainplan status kernel --watch --from a.yaml",
         "kubectl-drainplan windows -f plan.yaml --from a.yaml",
         "kubectl-drainplan crd --from a.yaml",
     ] {

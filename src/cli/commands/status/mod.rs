@@ -6,7 +6,7 @@ mod overview;
 
 use std::time::Duration;
 
-use jiff::Timestamp;
+use anyhow::Context as _;
 use kube::{Api, ResourceExt as _};
 use tokio::time::{Instant, sleep};
 
@@ -25,15 +25,22 @@ use crate::cli::terminal::screen::Screen;
 const PAUSE: Duration = Duration::from_secs(5);
 
 pub async fn run(global: &Global, arguments: &Status) -> anyhow::Result<Outcome> {
-    let Some(name) = &arguments.plan else {
-        let source = Source::open(global).await?;
-        return match &source {
-            Source::Live(live) if arguments.watch => Box::pin(watch(global, &source, live, arguments)).await,
-            _ => overview::run(global, &source).await,
-        };
+    let source = Source::open(global).await?;
+    let plan = match (&source, &arguments.plan) {
+        (Source::Live(live), None) if arguments.watch => {
+            return Box::pin(watch(global, &source, live, arguments)).await;
+        }
+        (_, None) => return overview::run(global, &source).await,
+        (Source::Live(live), Some(name)) => plans::get(live, name).await?,
+        (Source::Files { .. }, Some(name)) => {
+            let listed = source.plans().await?.context("the dump could not list the DrainPlans")?;
+            let mut plans = plans::Known::readable(listed).plans.into_iter();
+            plans
+                .find(|plan| plan.name_any() == *name)
+                .with_context(|| format!("--from has no DrainPlan {name}"))?
+        }
     };
-    let live = Live::connect(global).await?;
-    Box::pin(of_plan(global, &live, plans::get(&live, name).await?, arguments)).await
+    Box::pin(of_plan(global, &source, plan, arguments)).await
 }
 
 /// Follows the one plan that is running. Otherwise it shows all drains again and again, until Ctrl-C.
@@ -44,7 +51,7 @@ async fn watch(global: &Global, source: &Source, live: &Live, arguments: &Status
     let listed = plans::list(live).await?.into_iter().flatten();
     let running: Vec<DrainPlan> = listed.filter_map(|plan| plan.0.ok()).filter(is_running).collect();
     if let Ok([only]) = <[DrainPlan; 1]>::try_from(running) {
-        return of_plan(global, live, only, arguments).await;
+        return of_plan(global, source, only, arguments).await;
     }
     let mut shown = String::new();
     let mut screen = None;
@@ -67,43 +74,46 @@ async fn watch(global: &Global, source: &Source, live: &Live, arguments: &Status
 /// Shows one plan, with or without `--watch`.
 async fn of_plan(
     global: &Global,
-    live: &Live,
+    source: &Source,
     mut plan: DrainPlan,
     arguments: &Status,
 ) -> anyhow::Result<Outcome> {
     // Only a controller can finish the deletion of a plan.
     let is_over = plan.has_ended() && plan.metadata.deletion_timestamp.is_none();
-    let leases = if is_over { None } else { controller_lease::read(live.once()).await };
-    let problem = leases.as_deref().and_then(|leases| controller_lease::problem_of(leases, Timestamp::now()));
+    let live = if let Source::Live(live) = source { Some(live) } else { None };
+    let lacks_leases = matches!(source, Source::Files { dump: None, .. });
+    let leases = if is_over || lacks_leases { None } else { source.leases().await };
+    let now = source.now();
+    let problem = leases.as_deref().and_then(|leases| controller_lease::problem_of(leases, now));
     if let Some(why) = leases.as_deref().and_then(controller_lease::chat_problem) {
         warn(&Layout::new(global).line(&why));
     }
-    if arguments.watch {
+    if let Some(live) = live.filter(|_| arguments.watch) {
         return follow(global, Api::all(live.once()), &plan, problem).await;
     }
-    let problem = problem.or_else(|| plan_problems::overdue(&plan, Timestamp::now()));
-    let mut layout = if arguments.all { Layout::new(global) } else { Layout::new(global).on_one_screen() };
+    let problem = problem.or_else(|| plan_problems::overdue(&plan, now));
+    let layout = Layout::new(global).at(now);
+    let mut layout = if arguments.all { layout } else { layout.on_one_screen() };
     if global.output == Format::Table
-        && let Some(news) = later_news(live, &mut plan, &layout).await
+        && let Some(news) = later_news(source, &mut plan, &layout).await
     {
         layout.height = layout.height.map(|height| height.saturating_sub(news.lines().count() + 1));
         say(global.output, &(news + "\n"));
     }
-    plan_status::format(global, &plan, problem.as_ref(), &layout, Some(&live.target().describe()))
+    let target = live.map(|live| live.target().describe());
+    plan_status::format(global, &plan, problem.as_ref(), &layout, target.as_deref())
 }
 
 /// Says what another plan has done since the last run of this one. After a retry, the advice to retry is removed.
-async fn later_news(live: &Live, plan: &mut DrainPlan, layout: &Layout) -> Option<String> {
+async fn later_news(source: &Source, plan: &mut DrainPlan, layout: &Layout) -> Option<String> {
     let phase = plan.status.as_ref()?.phase?;
     let awaits_reboots = phase == PlanPhase::Scheduled && plan.spec.wait_for() == WaitFor::Reboot;
     if !awaits_reboots && phase != PlanPhase::Failed {
         return None;
     }
-    let all = plans::Known::of(
-        plans::list(live).await,
-        "it is not known whether a later plan has taken these nodes",
-    )
-    .plans;
+    let all =
+        plans::Known::of(source.plans().await, "it is not known whether a later plan has taken these nodes")
+            .plans;
     let all = Vec::from_iter(&all);
     if awaits_reboots {
         let later = later_plan::reboot(&all, layout.now).filter(|later| later.uid() != plan.uid())?;
