@@ -52,7 +52,7 @@ pub fn scenario(seed: u64) -> Scenario {
     }
     let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
     let spec = json!({"nodes": {"names": names}, "timeouts": {"node": "60m"}, "afterDrain": {"then": "Uncordon"},
-        "pace": {"awaitReplacements": chance.percent(40)}});
+        "pace": {"awaitReplacements": chance.percent(40)}, "pods": {"unbudgeted": "AllAtOnce"}});
     let away =
         |node: &NodeSetup| (Duration::ZERO, ScenarioStep::Taint(node.name.clone(), "maintenance".to_owned()));
     Scenario {
