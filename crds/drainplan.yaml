@@ -1429,6 +1429,7 @@ spec:
                   What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
                   The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
                   the value begins with the check. If a failed node stops the plan, the value names that node.
+                  If a preflight finds blocked nodes without such pods, the value is their number.
                 type: string
               budgets:
                 description: >-

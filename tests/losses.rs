@@ -7,6 +7,7 @@ fn the_last_worker_waits_unless_the_plan_accepts_pods_without_a_node() {
     let texts =
         ["n3 - - - blocked", "it would stay cordoned after its drain", "spec.pace.awaitCapacity: false"];
     let printed = says("forecast --from workers.json -f keep-cordoned.yaml", 3, &texts);
+    assert!(!printed.contains("no room on other nodes"), "{printed}");
     assert!(!printed.contains("NO ROOM FOR") && printed.matches("- blocked").count() == 1, "{printed}");
     says("forecast --from workers.json --nodes n1,n2 --then KeepCordoned", 0, &["will be done"]);
     let accepting =

@@ -30,6 +30,10 @@ pub fn blocked_on(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanSt
     if status.phase == Some(PlanPhase::Running) {
         return None;
     }
+    let blocked = status.node_counts.as_ref().map_or(0, |counts| counts.blocked);
+    if draft.plan.spec.preflight_only && blocked > 0 {
+        return Some(crate::api::words::count(usize::try_from(blocked).ok()?, "node"));
+    }
     Some(status.warnings.iter().find(|warning| warning.is_of_rehearsal())?.reason.clone())
 }
 

@@ -138,7 +138,10 @@ fn evictions_of(job: Job, pods: &[&str], policy: &Value) -> usize {
         });
     }
     world.run(None);
+    let has_warned = world.warned().contains(&"JobFails");
+    let fails = world.cluster.pods().any(|pod| world.cluster.job_that_fails_with(pod).is_some());
     world.after(1200);
+    assert!(has_warned || !fails || world.evicted.is_empty(), "{policy}");
     assert_eq!(
         world.errors().contains("Job backup has no retry left"),
         world.evicted.is_empty(),
@@ -213,6 +216,8 @@ fn a_preflight_names_the_nodes_that_the_run_would_leave() {
     let is_named = |node| world.status("p").problems().iter().any(|it| it.is_error() && it.is_on(node));
     assert_eq!(["a", "b", "c"].map(is_named), [false, true, true], "{}", world.errors());
     assert!(world.errors().contains("it would stay cordoned after its drain"), "{}", world.errors());
+    let status = serde_json::to_string(world.status("p")).unwrap();
+    assert!(status.contains(r#""blockedOn":"2 nodes""#), "{status}");
 }
 
 #[test]
@@ -265,5 +270,33 @@ fn karpenter_brings_room_only_for_pods_that_its_nodes_would_take() {
             }
             assert_eq!(!evicted(world).is_empty(), is_evicted, "{key}, {has_node}");
         }
+    }
+}
+
+#[test]
+fn the_restart_of_a_pod_does_not_free_its_only_node() {
+    let mut world = with_database(&json!({"afterDrain": {"then": "KeepCordoned"}}));
+    world.add_label("a", "disk", "fast");
+    world.set_pod("db-0", selecting("disk", "fast"));
+    let deletion = crate::cluster::Deletion { at: START, grace_seconds: 0, cut_short: true };
+    world.set_pod("db-0", |pod| pod.deletion = Some(deletion));
+    // The first round sees it terminating, and the second one sees no pod.
+    for _ in 0..2 {
+        (0..5).for_each(|_| drop(world.step()));
+        assert!(!world.cordoned("a") && world.errors().starts_with("AwaitingCapacity"), "{}", world.errors());
+        world.replace_going(None);
+    }
+    world.cluster.apply_workload(workload("db", 0));
+    world.run(None);
+    assert_eq!(world.phase("p"), PlanPhase::Completed);
+}
+
+#[test]
+fn no_remedy_ties_a_pod_to_a_node_that_stays_cordoned() {
+    for (then, ties) in [("Uncordon", true), ("KeepCordoned", false)] {
+        let mut world = with_database(&json!({"afterDrain": {"then": then}}));
+        world.set_pod("db-0", |pod| pod.local_volumes = host_data());
+        world.run(None);
+        assert_eq!(world.errors().contains("nodeSelector"), ties, "{}", world.errors());
     }
 }

@@ -2,8 +2,9 @@
 
 use crate::api::{Problem, Then, WarningReason};
 use crate::cluster::Node;
+use crate::explain::{Treatment, completion_limit};
 use crate::planner::context::Context;
-use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::daemon_budgets;
 use crate::planner::messages;
@@ -22,8 +23,17 @@ pub fn warnings(
     let mut warnings = daemon_budgets::warnings(draft, ctx, node);
     let on_node = |reason: WarningReason, text| Problem::warning(reason, text).on([&node.name]);
     let evicted = || pods.into_iter().flat_map(EvictablePods::to_evict);
-    let jobs = evicted().filter_map(|judged| ctx.cluster.job_that_fails_with(&judged.pod));
-    let mut jobs: Vec<String> = jobs.map(|job| format!("{}/{}", job.namespace, job.name)).collect();
+    let failing = |judged: &JudgedPod| {
+        let job = ctx.cluster.job_that_fails_with(&judged.pod)?;
+        Some(format!("{}/{}", job.namespace, job.name))
+    };
+    let all = pods.into_iter().flat_map(|pods| &pods.pods);
+    let awaited = all.filter_map(|judged| {
+        let limit = completion_limit(ctx.cluster, &judged.pod, &draft.policy)?;
+        let job = failing(judged).filter(|_| judged.judgement.treatment == Treatment::Refuse)?;
+        Some(format!("{job} (unless it finishes within {:#})", limit.value()))
+    });
+    let mut jobs: Vec<String> = evicted().filter_map(failing).chain(awaited).collect();
     jobs.sort();
     jobs.dedup();
     if !jobs.is_empty() {

@@ -30,11 +30,19 @@ pub fn of(drain: &Drain<'_, '_>, pod: &Pod) -> Option<Outage> {
     }
     let nodes = nodes_of_workload(drain, pod).filter(|_| drain.evicts(pod))?;
     if nodes == 1 || drain.retires_all_nodes() {
+        // Such a plan leaves these pods their last node. On their way there, they may still be down.
+        let leaves_room = drain.retires_all_nodes() && !drain.spec.may_strand_pods();
         if is_tied_to(drain.cluster, pod, drain.node) {
-            return Some(Outage::Tied);
+            return (!leaves_room).then_some(Outage::Tied);
         }
         if !drain.without_room(&[pod]).is_empty() {
-            return Some(Outage::NoRoom);
+            if !leaves_room {
+                return Some(Outage::NoRoom);
+            }
+            let takes_turns = drain.policy.one_at_a_time().is_some() && at_once(drain) == 1;
+            if takes_turns && drain.replicas(pod).nth(1).is_some() {
+                return None;
+            }
         }
     }
     if drain.replicas(pod).nth(1).is_none() {
