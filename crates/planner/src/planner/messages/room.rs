@@ -51,7 +51,10 @@ fn cause(lack: &Lack) -> (String, &'static str) {
                     "the other nodes are not Ready, or have taints that it does not tolerate",
                     "give it a toleration",
                 ),
-                Misfit::Selector => ("its node selector or node affinity matches no other node", "label one"),
+                Misfit::Selector => (
+                    "its node selector or node affinity matches no other node that takes pods",
+                    "label or uncordon one",
+                ),
                 Misfit::HostPort => ("its host port is in use on the other nodes", "drop the host port"),
                 Misfit::Resources => ("the other nodes are full, or too small", "lower the requests"),
                 Misfit::Volume => ("its volume is available on no other node", "move the volume"),
