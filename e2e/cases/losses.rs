@@ -5,12 +5,12 @@ use drainplan::api::{DrainPlanStatus, NodePhase, NodeReason, PlanPhase};
 use harness::{CaseEnv, Template, node_of};
 use serde_json::json;
 
-use super::case::{Case, shared};
+use super::case::{Case, alone, shared};
 use super::new_plans::answers;
 use super::support::{TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(540, keeps_pods_with_their_host_data), shared!(541, leaves_the_last_node_to_the_pods)]
+    vec![shared!(540, keeps_pods_with_their_host_data), alone!(541, leaves_the_last_node_to_the_pods)]
 }
 
 /// A database on a `hostPath` volume blocks a plan, whatever `pods.emptyDir` says, until a rule gives it up. `drain` asks for its flag.
@@ -28,7 +28,6 @@ async fn keeps_pods_with_their_host_data(env: CaseEnv) -> Result<()> {
         env.namespace.all_ready(app, 1).await?;
     }
     env.nodes(["spare"], 110).await?;
-    let watched = env.record_nodes().await?;
     answers(&env, &format!("drain {a}"), 3, &["hostPath volumes have data of", "--delete-emptydir-data"])
         .await?;
     let dry_run = format!("drain {a} --delete-emptydir-data --dry-run=client");
@@ -43,7 +42,7 @@ async fn keeps_pods_with_their_host_data(env: CaseEnv) -> Result<()> {
     })
     .await?;
     ensure!(env.accepted()?.len() == 2, "evictions: {:#?}", env.evictions()?);
-    env.ensure_untouched(&watched, a)?;
+    env.node_becomes(a, false, &[]).await?;
 
     let rule = json!({"podSelector": {"matchLabels": {"app": "mysql"}}, "action": "Evict"});
     plan.change(json!({"pods": {"rules": [rule]}})).await?;
@@ -53,6 +52,8 @@ async fn keeps_pods_with_their_host_data(env: CaseEnv) -> Result<()> {
 }
 
 /// A plan that keeps all three workers cordoned drains two of them, as its preflight has said. The third waits until a node is uncordoned.
+///
+/// The plan would not stall beside others, because their nodes might come back.
 async fn leaves_the_last_node_to_the_pods(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a", "b", "c"], 110).await?;
     let [a, b, c] = &nodes;

@@ -226,6 +226,10 @@ async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Resul
         if when.is_none() {
             spec["pods"]["emptyDir"] = json!("Evict");
         }
+        // A cordoned node still counts for the topology spread of the shop, so one of its pods stays Pending.
+        if !come_back {
+            spec["pace"]["awaitCapacity"] = json!(false);
+        }
         spec["nodes"] = json!({"names": taken});
         json_patch::merge(spec, &json!({"nodes": {"when": when}}));
         fs::write(&file, plan.to_string())?;
