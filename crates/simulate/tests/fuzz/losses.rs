@@ -44,7 +44,7 @@ pub fn run(first: u64, clusters: u64) -> Result<String, String> {
         };
         match (first..first + clusters).map(trial).sum::<Result<usize, String>>() {
             Ok(0) if clusters >= 10 && moves_pods(plan) => {
-                failures.push(format!("FAILED {name} has moved no pod"))
+                failures.push(format!("FAILED {name} has moved no pod"));
             }
             Ok(pods) => moved += pods,
             Err(failure) => failures.push(failure),
@@ -177,10 +177,12 @@ impl Trial {
         if let Some(condition) = &signal.condition {
             world.apply(ScenarioStep::SetCondition(nodes[0].clone(), condition.clone(), true));
         } else if signal.label.as_deref() == Some(names::REBOOT_REQUIRED) {
-            nodes.iter().for_each(|node| world.apply(ScenarioStep::RequireReboot(node.clone())));
+            for node in nodes {
+                world.apply(ScenarioStep::RequireReboot(node.clone()));
+            }
         } else {
             world.drift(
-                &Vec::from_iter(nodes.iter().map(|node| Text::from(&**node))),
+                &nodes.iter().map(|node| Text::from(&**node)).collect::<Vec<_>>(),
                 Delay::millis(45_000),
                 1,
             );

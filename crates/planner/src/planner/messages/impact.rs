@@ -134,7 +134,7 @@ pub fn data_deleted(workloads: &BTreeMap<String, BTreeSet<Text>>, is_refused: bo
         format!("{data} will be deleted")
     };
     let object = |(name, paths): (&String, &BTreeSet<Text>)| {
-        format!("{name} ({})", Vec::from_iter(paths.iter().cloned()).join(", "))
+        format!("{name} ({})", paths.iter().cloned().collect::<Vec<_>>().join(", "))
     };
     let remedy = "if the data matters, move it to a PersistentVolume";
     let objects: Vec<String> = workloads.iter().map(object).collect();

@@ -211,8 +211,8 @@ fn a_stateful_set_creates_no_pod_behind_one_that_crashes() {
 fn data_in_a_host_path_are_named_unless_the_pod_returns_to_them() {
     let inline = |world: &mut World| {
         world.set_pod("db-0", |pod| {
-            pod.local_volumes = [LocalVolume::named("data", LocalKind::HostPath)].into()
-        })
+            pod.local_volumes = [LocalVolume::named("data", LocalKind::HostPath)].into();
+        });
     };
     let claimed = |world: &mut World| {
         let volume = super::capacity::claim(world, "db-0");

@@ -479,7 +479,7 @@ fn a_node_with_host_data_keeps_its_hold_until_a_rule_gives_the_data_up() {
     for (pods, in_progress) in [(json!({}), "b"), (json!({"rules": [{"action": "Evict"}]}), "a")] {
         let mut world = pool(&json!({"pods": pods})).service("db", &["a"], None);
         world.set_pod("db-0", |pod| {
-            pod.local_volumes = [LocalVolume::named("data", LocalKind::HostPath)].into()
+            pod.local_volumes = [LocalVolume::named("data", LocalKind::HostPath)].into();
         });
         world.tie("db-0");
         world.run(None);
