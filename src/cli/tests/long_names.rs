@@ -110,7 +110,7 @@ fn words(text: &str) -> Vec<String> {
             None => joined.extend([line, "\n"]),
         }
     }
-    joined.split_whitespace().map(|word| word.trim_end_matches([',', ';']).to_owned()).collect()
+    joined.split_whitespace().map(|word| word.trim_end_matches([',', ':']).to_owned()).collect()
 }
 
 /// Checks that the text has only whole words of the report.
