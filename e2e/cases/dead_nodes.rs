@@ -81,7 +81,9 @@ async fn explains_pods_of_a_deleted_node(env: CaseEnv) -> Result<()> {
     env.namespace.deployment("web", 2, &Template::new().sim("terminate", "never")).await?;
     env.namespace.all_ready("web", 2).await?;
     env.nodes(["spare"], 110).await?;
-    let plan = env.plan("plan", over(std::slice::from_ref(&node), "15m", "Uncordon")).await?;
+    let mut spec = over(std::slice::from_ref(&node), "15m", "Uncordon");
+    spec["pods"] = json!({"unbudgeted": "AllAtOnce"});
+    let plan = env.plan("plan", spec).await?;
     env.namespace
         .pods_until("web", "both are going", |pods| pods.iter().filter(|pod| terminating(pod)).count() == 2)
         .await?;
