@@ -1,7 +1,8 @@
-//! Drains nodes of a real control plane while you watch, and compares the result with the expected one.
+//! Upgrades and drains nodes of a real control plane while you watch, and compares the result with the expected one.
 //!
 //! Exits 0 when the result is as expected, 1 when it is not, and 2 after an error.
 
+mod commands;
 mod held;
 mod live;
 mod others;
@@ -11,6 +12,7 @@ mod server;
 mod stage;
 mod story;
 mod surge;
+mod upgrade;
 mod verdict;
 mod waits;
 
@@ -25,6 +27,7 @@ use held::Load;
 use screen::say;
 use stage::Stages;
 use story::Story;
+use upgrade::NodeGroup;
 use verdict::Lax;
 
 /// The command line.
@@ -112,6 +115,18 @@ async fn tell(task: Task) -> Result<bool> {
     let mut stages = Stages::default();
     stages.begin("boot", "etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kwok");
     let testbed = Testbed::up(&name, keep).await?;
+    let mut good = true;
+    if task == Task::Demo {
+        stages.begin("check", "no controller: will the next upgrade of a node group of EKS succeed?");
+        let group = NodeGroup::load(&testbed).await?;
+        good &= group.forecast().await?;
+        stages.begin(
+            "upgrade",
+            "the steps of EKS with the real kubectl drain, which needs the help of unblock",
+        );
+        good &= group.upgrade().await?;
+        group.remove().await?;
+    }
     stages.begin(
         "install",
         "kubectl apply --server-side -k manifests/; the controller runs as its service account",
@@ -126,7 +141,7 @@ async fn tell(task: Task) -> Result<bool> {
     stages.begin("report", "what the pods waited for, and what to change");
     waits::print(&story.plan.statuses());
     live::print_report(&installation).await?;
-    let mut good = verdict::print(&installation, &story, &status).await?;
+    good &= verdict::print(&installation, &story, &status).await?;
     if task == Task::Demo {
         stages.begin("others", "no plan: somebody else drains a node, and is stuck");
         good &= others::run(&installation, &story).await?;
@@ -137,7 +152,7 @@ async fn tell(task: Task) -> Result<bool> {
         good &= surge::run(&installation).await?;
     }
     stages.begin("repair", "the budgets are corrected, and the first plan runs again");
-    good &= repair::run(&installation, &program.with_file_name("kubectl-drainplan")).await?;
+    good &= repair::run(&installation).await?;
     stages.print();
 
     if keep {

@@ -6,9 +6,9 @@ use anyhow::{Result, bail};
 use harness::{Check, Installation};
 
 use super::held::HELD;
-use super::screen::{Colour, paint, say, wrap};
+use super::screen::{Colour, paint, say, typed, wrap};
 use super::story::Story;
-use super::verdict::{DIFFERS, INSTEAD};
+use super::verdict;
 
 const LIMIT: Duration = Duration::from_mins(3);
 const EXPECTED: &str = "without a plan, an event on the budget says why somebody else's drain is stuck";
@@ -21,7 +21,7 @@ pub async fn run(installation: &Installation, story: &Story) -> Result<bool> {
         bail!("the demo has no single pod that can never be evicted");
     };
     let kubectl = async |line: String| {
-        say!("{}", paint(Colour::Faint, &format!("$ kubectl {line}")));
+        typed(&format!("kubectl {line}"));
         installation.testbed.kubectl(&line.split(' ').collect::<Vec<_>>()).await
     };
     kubectl(format!("taint node {} {TAINT}", held.node)).await?;
@@ -48,10 +48,5 @@ pub async fn run(installation: &Installation, story: &Story) -> Result<bool> {
     kubectl(format!("taint node {} {TAINT}-", held.node)).await?;
     kubectl(format!("uncordon {}", held.node)).await?;
     let is_good = held.parts.iter().all(|part| note.contains(part));
-    if is_good {
-        say!("  {} {EXPECTED}", paint(Colour::Green, "✓"));
-    } else {
-        say!("  {} {EXPECTED}{INSTEAD}{note}", paint(Colour::Red, DIFFERS));
-    }
-    Ok(is_good)
+    Ok(verdict::judge(EXPECTED, (!is_good).then_some(note).as_slice()))
 }

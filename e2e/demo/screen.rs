@@ -38,6 +38,11 @@ macro_rules! say {
 }
 pub(crate) use say;
 
+/// Prints a command as if somebody had typed it.
+pub fn typed(command: &str) {
+    say!("{}", paint(Colour::Faint, &format!("$ {command}")));
+}
+
 /// Shortens the text to a width.
 pub fn cut(text: &str, width: usize) -> String {
     if text.chars().count() <= width {

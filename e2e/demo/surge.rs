@@ -1,4 +1,4 @@
-//! The second act: a plan with `pods.surge: WhenBlocked` moves the services that blocked their nodes, without downtime.
+//! A plan with `pods.surge: WhenBlocked` moves the services that blocked their nodes, without downtime.
 
 use std::time::Duration;
 
@@ -10,8 +10,8 @@ use kube::Api;
 use serde_json::json;
 
 use super::held::{HELD, Held};
-use super::screen::{Colour, paint, say, tell};
-use super::verdict::{DIFFERS, INSTEAD};
+use super::screen::{tell, typed};
+use super::verdict;
 
 const PLAN: &str = "without-downtime";
 /// Timeout for the plan.
@@ -22,7 +22,7 @@ const EXPECTED: &str =
 /// Moves the pods whose budgets can never allow an eviction. Returns whether all of them were Ready all the time.
 pub async fn run(installation: &Installation) -> Result<bool> {
     installation.add_component("surge").await?;
-    say!("{}", paint(Colour::Faint, "$ kubectl apply --server-side -k manifests/components/surge"));
+    typed("kubectl apply --server-side -k manifests/components/surge");
     let all: &[Held] = &HELD;
     // This budget may allow evictions as soon as it can be computed.
     let (left, moved): (Vec<&Held>, Vec<&Held>) =
@@ -64,16 +64,11 @@ pub async fn run(installation: &Installation) -> Result<bool> {
     }
     wrong.extend(ended.err().map(|error| format!("{error:#}")));
     wrong.extend(writes.iter().map(Request::line));
-    if wrong.is_empty() {
-        say!("  {} {EXPECTED}", paint(Colour::Green, "✓"));
-    } else {
-        say!("  {} {EXPECTED}{INSTEAD}{}", paint(Colour::Red, DIFFERS), wrong.join(", "));
-    }
-    Ok(wrong.is_empty())
+    Ok(verdict::judge(EXPECTED, &wrong))
 }
 
 /// Returns the lowest number of Ready pods at any time.
-fn fewest_ready(pods: &Recorder<Pod>, app: &str) -> usize {
+pub fn fewest_ready(pods: &Recorder<Pod>, app: &str) -> usize {
     let mut fewest = usize::MAX;
     pods.with(|record| {
         record.replay(pods.listed(), |pods, _| {

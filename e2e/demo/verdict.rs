@@ -9,8 +9,8 @@ use kube::ResourceExt as _;
 
 use super::held::{HELD, Held};
 use super::screen::{Colour, paint, say};
-use super::server;
 use super::story::{ON_EACH, PLAN, REPLICAS, Story, WITH_SHOP};
+use super::{server, upgrade};
 
 /// The mark before a wrong result.
 pub const DIFFERS: &str = "✗";
@@ -84,7 +84,8 @@ type Finding = Result<(), String>;
 pub async fn print(installation: &Installation, story: &Story, status: &DrainPlanStatus) -> Result<bool> {
     let audit = installation.audit();
     // Read this before the demo sends evictions itself.
-    let evictions = audit.requests(|request| request.subresource == "eviction")?;
+    let evictions =
+        audit.requests(|request| request.is_eviction() && request.namespace != upgrade::NAMESPACE)?;
     let mut written = Vec::new();
     for held in &HELD {
         written.extend(audit.node_writes(held.node)?.into_iter().filter(Request::is_from_controller));
@@ -107,13 +108,19 @@ pub async fn print(installation: &Installation, story: &Story, status: &DrainPla
             E::Uncordoned => given_back(story).await,
             E::Events => events(story).await,
         };
-        match &finding {
-            Ok(()) => say!("  {} {what}", paint(Colour::Green, "✓")),
-            Err(instead) => say!("  {} {what}{INSTEAD}{instead}", paint(Colour::Red, DIFFERS)),
-        }
-        good &= finding.is_ok();
+        good &= judge(what, finding.err().as_slice());
     }
     Ok(good)
+}
+
+/// Prints an expectation, and how the real result differs. Returns whether it does not differ.
+pub fn judge(expected: &str, differences: &[String]) -> bool {
+    if differences.is_empty() {
+        say!("  {} {expected}", paint(Colour::Green, "✓"));
+    } else {
+        say!("  {} {expected}{INSTEAD}{}", paint(Colour::Red, DIFFERS), differences.join(", "));
+    }
+    differences.is_empty()
 }
 
 fn check(good: bool, instead: impl FnOnce() -> String) -> Finding {
