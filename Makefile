@@ -335,7 +335,7 @@ bench-drain: testbed-newest # Compares the time of drains with kubectl drain. [R
 bench-fleet: testbed-newest # Reboots whole fleets: simulated ones, and a real one beside loops of kubectl drain. [SHAPES="mixed stateful large gpu" SEED=11]
 	@$(STAGE) "fleets" $(BENCH) --bench fleet -- $(addprefix --shape ,$(or $(SHAPES),mixed stateful large gpu)) $(if $(SEED),--seed $(SEED)) --real
 
-bench-scale: testbed-newest # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes ONLY=standing,others]
+bench-scale: testbed-newest # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes ONLY=standing,others,drains]
 	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "large clusters" $(BENCH) --bench scale -- --controller target/bench/drainplan-controller $(if $(PODS),--pods $(PODS)) $(if $(CHURN),--churn $(CHURN)) $(if $(ONLY),--only $(ONLY)) $(NODES)
 

@@ -1,7 +1,7 @@
 //! Measures the controller on large clusters: with a real etcd, API server and disruption controller, and 30 pods of about
 //! 8 kB for each node. This program does the work of the kubelets and of the ReplicaSet controller.
 //!
-//! `--controller FILE [--churn MINUTES] [--pods PODS] [--only standing,others] [NODES…]`
+//! `--controller FILE [--churn MINUTES] [--pods PODS] [--only standing,others,drains] [NODES…]`
 
 mod churn;
 mod kubelets;
@@ -80,8 +80,8 @@ async fn run() -> Result<()> {
             }
             "--only" => {
                 only = words.next().unwrap_or_default().split(',').map(str::to_owned).collect();
-                let is_known = |part: &String| matches!(part.as_str(), "standing" | "others");
-                ensure!(only.iter().all(is_known), "--only wants standing, others, or both with a comma");
+                let is_known = |part: &String| matches!(part.as_str(), "standing" | "others" | "drains");
+                ensure!(only.iter().all(is_known), "--only wants standing, others or drains, with commas");
             }
             // `cargo bench` adds this argument.
             "--bench" => {}
@@ -149,10 +149,10 @@ async fn measure(size: Size, churn_minutes: usize, only: &[String], program: &Pa
     // It checks all budgets once after its start.
     process::until_idle(process).await?;
     for part in only {
-        if part == "standing" {
-            standing::measure(&installation, &client, size).await?;
-        } else {
-            others::measure(&installation, &client, size).await?;
+        match part.as_str() {
+            "standing" => standing::measure(&installation, &client, size).await?,
+            "others" => others::measure(&installation, &client, size).await?,
+            _ => drains(&installation, &client, &others).await?,
         }
     }
     if !only.is_empty() {
@@ -176,11 +176,7 @@ async fn measure(size: Size, churn_minutes: usize, only: &[String], program: &Pa
     wait_for_window(&installation, &client, size).await?;
     standing::measure(&installation, &client, size).await?;
     others::measure(&installation, &client, size).await?;
-
-    probe::start(installation.testbed.kubeconfig().to_owned());
-    for (pool, startup) in DRAINS {
-        drain(&installation, &client, &others, pool, startup).await?;
-    }
+    drains(&installation, &client, &others).await?;
     println!("  {:.0} MB of memory after the drains", Usage::of(process)?.megabytes);
 
     let (took, peak) =
@@ -207,6 +203,15 @@ async fn wait_for_window(installation: &Installation, client: &Client, size: Siz
     println!("  {percent:.1} % of a core with these updates while a plan waits for its window");
     plan.delete().await?;
     plan.gone(MAX_START).await
+}
+
+/// Drains one pool after the other, beside the probe.
+async fn drains(installation: &Installation, client: &Client, others: &[String]) -> Result<()> {
+    probe::start(installation.testbed.kubeconfig().to_owned());
+    for (pool, startup) in DRAINS {
+        drain(installation, client, others, pool, startup).await?;
+    }
+    Ok(())
 }
 
 /// Drains the nodes of a pool at once. Prints how that went.

@@ -50,6 +50,13 @@ pub fn evictions(audit: &Audit, since: Timestamp) -> Result<String> {
     writes.sort_by_key(|write| write.received);
     let (first, last) = (evictions.first().context("no eviction")?, evictions.last().context("no eviction")?);
     let seconds = last.answered.duration_since(first.received).as_secs_f64();
+    // `--kube-api-qps` limits these, and its wait would look like a slow reaction.
+    let limited = audit.requests(|request| {
+        request.is_from_controller()
+            && (first.received..=last.answered).contains(&request.received)
+            && request.verb != "watch"
+            && request.resource != "leases"
+    })?;
     let mut codes: BTreeMap<u16, Vec<f64>> = BTreeMap::new();
     for eviction in &evictions {
         let took = eviction.answered.duration_since(eviction.received).as_secs_f64();
@@ -79,8 +86,9 @@ pub fn evictions(audit: &Audit, since: Timestamp) -> Result<String> {
         format!("{count} × {code} after {half:.0} ms (p50), {:.0} ms at most", took.last().unwrap_or(&0.0))
     });
     Ok(format!(
-        "{:.1} evictions a second, answered {}; reaction to a budget that has room again: {:.1} ms (p50 of {}); a program that does nothing else needs {:.1} ms",
+        "{:.1} evictions and {:.1} requests in all a second, answered {}; reaction to a budget that has room again: {:.1} ms (p50 of {}); a program that does nothing else needs {:.1} ms",
         f64::from(u32::try_from(evictions.len())?) / seconds,
+        f64::from(u32::try_from(limited.len())?) / seconds,
         codes.collect::<Vec<_>>().join(", "),
         median(&mut reactions),
         reactions.len(),
