@@ -84,8 +84,8 @@ fn self_check() -> Result<bool> {
     for line in BufReader::new(child.stdout.take().context("no output to read")?).lines() {
         let line = line?;
         say!("{}", format!("  │ {line}").trim_end());
-        let differs = line.trim_start().strip_prefix(verdict::DIFFERS);
-        if let Some((what, _)) = differs.and_then(|line| line.split_once(verdict::INSTEAD)) {
+        let differs = line.trim_start().strip_prefix(screen::DIFFERS);
+        if let Some((what, _)) = differs.and_then(|line| line.split_once(screen::INSTEAD)) {
             let what = what.trim();
             if !either.contains(&what) {
                 differing.push(what.to_owned());

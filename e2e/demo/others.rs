@@ -6,9 +6,8 @@ use anyhow::{Result, bail};
 use harness::{Check, Installation};
 
 use super::held::HELD;
-use super::screen::{Colour, paint, say, typed, wrap};
+use super::screen::{Colour, judge, paint, say, typed, wrap};
 use super::story::Story;
-use super::verdict;
 
 const LIMIT: Duration = Duration::from_mins(3);
 const EXPECTED: &str = "without a plan, an event on the budget says why somebody else's drain is stuck";
@@ -48,5 +47,5 @@ pub async fn run(installation: &Installation, story: &Story) -> Result<bool> {
     kubectl(format!("taint node {} {TAINT}-", held.node)).await?;
     kubectl(format!("uncordon {}", held.node)).await?;
     let is_good = held.parts.iter().all(|part| note.contains(part));
-    Ok(verdict::judge(EXPECTED, (!is_good).then_some(note).as_slice()))
+    Ok(judge(EXPECTED, (!is_good).then_some(note).as_slice()))
 }

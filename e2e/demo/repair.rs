@@ -8,9 +8,8 @@ use harness::{Installation, PlanRun};
 
 use super::commands;
 use super::held::{HELD, Held};
-use super::screen::typed;
+use super::screen::{judge, typed};
 use super::story::{PLAN, Story};
-use super::verdict;
 
 /// Timeout for the plan.
 const LIMIT: Duration = Duration::from_mins(3);
@@ -34,5 +33,5 @@ pub async fn run(installation: &Installation) -> Result<bool> {
     let progress = ended.as_ref().ok().and_then(|status| status.progress.clone());
     let instead = (progress.as_deref() != Some("10/10"))
         .then(|| ended.err().map_or_else(|| format!("{progress:?}"), |error| format!("{error:#}")));
-    Ok(verdict::judge(EXPECTED, instead.as_slice()))
+    Ok(judge(EXPECTED, instead.as_slice()))
 }

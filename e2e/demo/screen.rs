@@ -2,6 +2,11 @@
 
 use std::io::{IsTerminal as _, Write as _};
 
+/// The mark before a wrong result.
+pub const DIFFERS: &str = "✗";
+/// The text between an expectation and the real result.
+pub const INSTEAD: &str = "; instead: ";
+
 /// A colour of the terminal.
 #[derive(Clone, Copy)]
 pub enum Colour {
@@ -41,6 +46,16 @@ pub(crate) use say;
 /// Prints a command as if somebody had typed it.
 pub fn typed(command: &str) {
     say!("{}", paint(Colour::Faint, &format!("$ {command}")));
+}
+
+/// Prints an expectation, and how the real result differs. Returns whether it does not differ.
+pub fn judge(expected: &str, differences: &[String]) -> bool {
+    if differences.is_empty() {
+        say!("  {} {expected}", paint(Colour::Green, "✓"));
+    } else {
+        say!("  {} {expected}{INSTEAD}{}", paint(Colour::Red, DIFFERS), differences.join(", "));
+    }
+    differences.is_empty()
 }
 
 /// Shortens the text to a width.

@@ -10,8 +10,7 @@ use kube::Api;
 use serde_json::json;
 
 use super::held::{HELD, Held};
-use super::screen::{tell, typed};
-use super::verdict;
+use super::screen::{judge, tell, typed};
 
 const PLAN: &str = "without-downtime";
 /// Timeout for the plan.
@@ -64,7 +63,7 @@ pub async fn run(installation: &Installation) -> Result<bool> {
     }
     wrong.extend(ended.err().map(|error| format!("{error:#}")));
     wrong.extend(writes.iter().map(Request::line));
-    Ok(verdict::judge(EXPECTED, &wrong))
+    Ok(judge(EXPECTED, &wrong))
 }
 
 /// Returns the lowest number of Ready pods at any time.

@@ -6,9 +6,8 @@ use k8s_openapi::api::core::v1::Pod;
 use serde_json::{Map, json};
 
 use super::commands::{self, Running};
-use super::screen::{say, tell};
+use super::screen::{judge, say, tell};
 use super::surge::fewest_ready;
-use super::verdict;
 
 /// Each zone has one old node, and gets one new node.
 const ZONES: [&str; 2] = ["eu-west-1a", "eu-west-1b"];
@@ -53,7 +52,7 @@ impl<'a> NodeGroup<'a> {
             .into_iter()
             .filter(|part| !printed.contains(part));
         let wrong: Vec<String> = missing.map(|part| format!("it does not say \"{part}\"")).collect();
-        Ok(verdict::judge(PREDICTED, &wrong))
+        Ok(judge(PREDICTED, &wrong))
     }
 
     /// Follows the steps that AWS documents, without their pauses. Returns whether the workload came through untouched.
@@ -91,7 +90,7 @@ impl<'a> NodeGroup<'a> {
         if self.specs().await? != specs {
             wrong.push("the Deployment or its PDB has changed".to_owned());
         }
-        Ok(verdict::judge(UPGRADED, &wrong))
+        Ok(judge(UPGRADED, &wrong))
     }
 
     /// Deletes the workload and the nodes, which would give the pods of later stages room.

@@ -8,14 +8,9 @@ use harness::{Check, Installation, Request, TIMEOUT, cordoned, drainplan_keys, r
 use kube::ResourceExt as _;
 
 use super::held::{HELD, Held};
-use super::screen::{Colour, paint, say};
+use super::screen::{Colour, judge, paint, say};
 use super::story::{ON_EACH, PLAN, REPLICAS, Story, WITH_SHOP};
 use super::{server, upgrade};
-
-/// The mark before a wrong result.
-pub const DIFFERS: &str = "✗";
-/// The text between an expectation and the real result.
-pub const INSTEAD: &str = "; instead: ";
 
 /// An expectation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -111,16 +106,6 @@ pub async fn print(installation: &Installation, story: &Story, status: &DrainPla
         good &= judge(what, finding.err().as_slice());
     }
     Ok(good)
-}
-
-/// Prints an expectation, and how the real result differs. Returns whether it does not differ.
-pub fn judge(expected: &str, differences: &[String]) -> bool {
-    if differences.is_empty() {
-        say!("  {} {expected}", paint(Colour::Green, "✓"));
-    } else {
-        say!("  {} {expected}{INSTEAD}{}", paint(Colour::Red, DIFFERS), differences.join(", "));
-    }
-    differences.is_empty()
 }
 
 fn check(good: bool, instead: impl FnOnce() -> String) -> Finding {
