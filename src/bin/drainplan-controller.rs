@@ -103,7 +103,7 @@ struct Arguments {
     /// Maximum number of requests per second to the API server. A short burst may have twice as many requests.
     ///
     /// An eviction needs one or two requests. Watches and requests for the Lease do not count toward the limit.
-    #[arg(long, value_name = "REQUESTS", default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    #[arg(long, value_name = "REQUESTS", default_value_t = 300, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     kube_api_qps: u32,
     /// How often to create a new Event on a PodDisruptionBudget (PDB) that would block the next drain.
     ///
