@@ -2560,7 +2560,7 @@ spec:
                         state:
                           description: |-
                             The state of the maintenance while the plan waits for the node: Empty, Requested or Returning, or Offered or Leaving if Karpenter
-                            replaces the node. See docs/reference/failures.md#the-states-of-a-maintenance.
+                            replaces the node. See docs/reference/states.md#the-states-of-a-maintenance.
                           type: string
                         taints:
                           description: "Internal: the keys of the other taints with NoSchedule or NoExecute that the node had. A new one delays its return."
@@ -2673,7 +2673,7 @@ spec:
                       type: string
                     podsEvicted:
                       description: |-
-                        Number of pods of this node that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number
+                        Number of pods of this node that the plan has evicted, or deleted at the deadline. The number
                         includes pods that are still terminating.
                       format: int32
                       type: integer
@@ -2716,7 +2716,7 @@ spec:
                     stage:
                       description: >-
                         The step that a node in progress has reached, such as Evicting or
-                        AwaitingReboot. docs/reference/gates.md lists all stages.
+                        AwaitingReboot. docs/reference/states.md lists all stages.
                       pattern: ^[A-Z][A-Za-z]{0,63}$
                       type: string
                     startedAt:
@@ -2894,7 +2894,7 @@ spec:
                 properties:
                   evicted:
                     description: |-
-                      Number of pods that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number includes
+                      Number of pods that the plan has evicted, or deleted at the deadline. The number includes
                       pods that are still terminating.
                     format: int32
                     type: integer

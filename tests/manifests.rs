@@ -301,7 +301,7 @@ fn the_manual_has_one_helm_command_for_all_values() {
             }
         }
     }
-    assert!(commands >= 5, "only {commands} commands");
+    assert_eq!(commands, 1, "the other pages link to the command");
 }
 
 #[test]

@@ -35,7 +35,7 @@ unblockNamespaces: ""
 # The log filter, for example info, debug or info,drainplan=debug. Default: info.
 logLevel: ""
 
-# More flags for the controller, for example [--kube-api-qps=200]. `drainplan-controller --help` lists all flags.
+# More flags for the controller, for example [--kube-api-qps=50]. `drainplan-controller --help` lists all flags.
 # These flags override the flags that the chart sets.
 # If you change the port with ["--listen=[::]:9090"], the probes, the PodMonitor and the NetworkPolicy use the new port too.
 extraArgs: []
@@ -166,10 +166,10 @@ components:
 # The settings of components.reboot. Both commands run on the machine itself, in `sh -c`. See docs/guides/reboots.md.
 reboot:
   # If false, the pod has no privileged container and runs no command: it reads mounts, and sends systemd the signal for a reboot.
-  # See docs/reference/chart.md#without-privileges.
+  # See docs/reference/reboot-component.md#without-privileges.
   privileged: true
   # The system of the nodes, which chooses the sentinel: debian (also Ubuntu), redhat (also Fedora, Amazon Linux and the relatives of RHEL),
-  # suse, fedora-coreos, flatcar, microos, azure-linux or nixos. See docs/reference/chart.md#operating-systems.
+  # suse, fedora-coreos, flatcar, microos, azure-linux or nixos. See docs/reference/reboot-component.md#operating-systems.
   system: debian
   # Your own sentinel: the machine needs a reboot while it has this file. Default: that of the system, such as /var/run/reboot-required.
   sentinelFile: ""
@@ -206,7 +206,7 @@ reboot:
     enabled: null
     # Gives a running Job ten minutes, or half of timeouts.node if that is less. The other pods of its node stay meanwhile.
     awaitJobs: true
-    # Fields of the plan's spec. They override the chart's defaults. See docs/reference/chart.md#the-plan-for-reboots.
+    # Fields of the plan's spec. They override the chart's defaults. See docs/reference/reboot-component.md#the-plan-for-reboots.
     # Without windows, nodes are rebooted at any time. Example:
     # `{windows: [{schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}]}`.
     # If pace.maxConcurrentNodes is above 1 or is a percentage, the chart also sets pace.order: Fastest.

@@ -125,8 +125,8 @@ async fn forecasts_agree_beside_volumes_and_a_database(env: CaseEnv) -> Result<(
 }
 
 fn weekly_spec(changes: &Value) -> Result<Value> {
-    let weekly = whole_plans()?.into_iter().find(|(_, plan)| plan["metadata"]["name"] == "weekly-reboots");
-    let (_, mut plan) = weekly.context("the manual has no weekly plan")?;
+    let sample = fs::read_to_string(harness::in_repository("manifests/samples/weekly-reboots.yaml"))?;
+    let mut plan: Value = serde_saphyr::from_str(&sample)?;
     let mut spec = plan["spec"].take();
     json_patch::merge(&mut spec, changes);
     Ok(spec)
@@ -203,7 +203,7 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
     .map(drop)
 }
 
-/// With `pods.emptyDir: Evict` as its only further setting, the weekly plan of docs/guides/reboots.md reboots six nodes with these add-ons. Each other complete plan of the manual ends well in a forecast,
+/// With `pods.emptyDir: Evict` as its only further setting, the sample for weekly reboots reboots six nodes with these add-ons. Each complete plan of the manual ends well in a forecast,
 /// with these nodes in place of its own.
 async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Result<()> {
     let (nodes, _operators) = add_ons(&env).await?;

@@ -8,7 +8,7 @@ use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
 use harness::PlanRun;
 use serde_json::json;
 
-use super::cluster::{Cluster, VALUES_FLAG, save_values};
+use super::cluster::{Cluster, save_values};
 use super::reboots::GUIDE;
 
 /// How long a reboot may take on an emulated processor of a busy machine.
@@ -104,10 +104,10 @@ pub async fn weekly_reboots_evict_and_reboot(cluster: &Cluster) -> Result<()> {
     save_values(GUIDE, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
     let plan = PlanRun::watch(cluster.client.clone(), "drainplan-reboot").await?;
     // Later cases need the Jobs of the set-up.
-    let flags = format!(
-        "{VALUES_FLAG} --set components.jobs=true,replicas=0,reboot.nodeSelector.pool=workers,nodeSelector.pool=workers"
-    );
-    cluster.follow(GUIDE, "2. Install the chart", &[(VALUES_FLAG, &flags)]).await?;
+    let flags =
+        "--set components.jobs=true,replicas=0,reboot.nodeSelector.pool=workers,nodeSelector.pool=workers";
+    cluster.helm("0.1.0", flags).await?;
+    cluster.follow(GUIDE, "2. Install the chart", &[]).await?;
     plan.starts_maintenance("guest", TIMEOUT).await?;
     let ordered = jiff::Timestamp::now();
     plan.shows("the end of a run", TIMEOUT, DrainPlanStatus::run_has_ended).await?;

@@ -20,7 +20,7 @@ pub const STATE: &str = "/run/testbed";
 pub const PUBLISHED_CHART: &str = "oci://$REGISTRY/charts/drainplan --version $VERSION";
 pub const CHART: &str = "$PACKAGES/chart-$VERSION.tgz";
 /// How each Helm command of the manual gets its values.
-pub const VALUES_FLAG: &str = "--values drainplan-values.yaml";
+const VALUES_FLAG: &str = "--values drainplan-values.yaml";
 
 pub struct Cluster {
     pub client: Client,
@@ -106,9 +106,17 @@ impl Cluster {
     pub async fn install(&self, flags: &str) -> Result<()> {
         self.publish("0.1.0").await?;
         save_values("docs/start/install.md", &[])?;
+        self.helm("0.1.0", flags).await
+    }
+
+    /// Runs the Helm command of the manual for a version, with more flags. Returns when the controller is rolled out.
+    pub async fn helm(&self, version: &str, flags: &str) -> Result<()> {
         let status = "status deployment/drainplan-controller";
-        let more =
-            [(VALUES_FLAG, &*format!("{VALUES_FLAG} {flags}")), (status, &*format!("{status} --timeout=2m"))];
+        let more = [
+            ("helm upgrade", &*format!("VERSION={version}; helm upgrade")),
+            (VALUES_FLAG, &*format!("{VALUES_FLAG} {flags}")),
+            (status, &*format!("{status} --timeout=3m")),
+        ];
         self.follow("docs/start/install.md", "Install", &more).await.map(drop)
     }
 

@@ -26,6 +26,10 @@ pub async fn installs_drains_upgrades_and_removes(cluster: &Cluster) -> Result<(
         "{before} and then {after}"
     );
     cluster.follow(FIRST_PLAN, "Check the node", &[("worker-1", "n3")]).await?;
+    let in_three_days =
+        (jiff::Timestamp::now() + jiff::SignedDuration::from_hours(72)).strftime("%w").to_string();
+    cluster.follow(FIRST_PLAN, "Choose a window", &[("SAT", &in_three_days)]).await?;
+    cluster.sh("kubectl wait drainplan/first --for=jsonpath='{.status.phase}'=Scheduled").await?;
     cluster.follow(FIRST_PLAN, "Drain the node", &[]).await?;
 
     // The new controller goes on with a plan that the old one has started.
@@ -34,8 +38,7 @@ pub async fn installs_drains_upgrades_and_removes(cluster: &Cluster) -> Result<(
     let plan = cluster.plan("held", spec).await?;
     plan.starts_maintenance("n3", TIMEOUT).await?;
     cluster.publish("0.1.1").await?;
-    let status = "status deployment/drainplan-controller";
-    cluster.follow(PAGE, "Upgrade", &[(status, &format!("{status} --timeout=2m"))]).await?;
+    cluster.helm("0.1.1", "").await?;
     let pods = cluster.record_pods("drainplan-system").await?;
     pods.until("only the new version runs", TIMEOUT, |record| {
         let images: Vec<_> =

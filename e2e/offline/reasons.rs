@@ -1,4 +1,4 @@
-//! The rows of e2e/reasons.yaml, and the diagram of phases in docs/reference/gates.md.
+//! The rows of e2e/reasons.yaml, and the diagram of phases in docs/reference/states.md.
 
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test says so by failing")]
 
@@ -7,12 +7,12 @@ use std::collections::BTreeSet;
 use drainplan::api::{NodePhase, Reason};
 use harness::rows::{self, Explain, Row, Said};
 
-const GATES: &str = include_str!("../../docs/reference/gates.md");
+const STATES: &str = include_str!("../../docs/reference/states.md");
 const CASES: &str = include_str!("../cases/README.md");
 
 #[test]
 fn the_diagram_shows_all_transitions_of_a_node() {
-    let chapter = GATES.split("\n### All changes of phase\n").nth(1).unwrap();
+    let chapter = STATES.split("\n## Phases\n").nth(1).unwrap();
     let diagram = chapter.split("```text\n").nth(1).unwrap().lines().take_while(|line| *line != "```");
     let (mut from, mut drawn) = ("", BTreeSet::new());
     for (left, right) in diagram.filter_map(|line| line.split_once('▶')) {

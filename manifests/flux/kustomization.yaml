@@ -1,6 +1,6 @@
 # A Flux Kustomization for plans in a git repository. By default Flux applies no commit while it waits for a health check, so these
 # checks wait only for a plan that works. A plan that waits for its window, or has passed its preflight, counts as ready. One that is
-# stopped, or has not passed its preflight, counts as failed. See docs/guides/git.md#plans-of-your-own.
+# suspended, or has not passed its preflight, counts as failed. See docs/guides/git.md#plans-of-your-own.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:

@@ -1,4 +1,4 @@
-//! The standing plan of docs/guides/reboots.md, and the weeks between its runs.
+//! The sample for weekly reboots, and the weeks between its runs.
 
 use std::time::Duration;
 
@@ -17,12 +17,10 @@ const WEEK: SignedDuration = SignedDuration::from_hours(7 * 24);
 /// How long a run may take for each node, in addition to [`TIMEOUT`].
 const PER_NODE: Duration = Duration::from_mins(2);
 
-/// Returns the plan of docs/guides/reboots.md without its window.
+/// Returns the sample without its window.
 pub fn manifest() -> Result<Value> {
-    let guide = std::fs::read_to_string(in_repository("docs/guides/reboots.md"))?;
-    let mut blocks = guide.split("```").filter_map(|block| block.strip_prefix("yaml"));
-    let block = blocks.find(|block| block.contains(NAME)).context("the guide has no weekly plan")?;
-    let mut plan: Value = serde_saphyr::from_str(block)?;
+    let sample = std::fs::read_to_string(in_repository(&format!("manifests/samples/{NAME}.yaml")))?;
+    let mut plan: Value = serde_saphyr::from_str(&sample)?;
     plan["spec"].as_object_mut().context("the plan has no spec")?.remove("windows");
     Ok(plan)
 }

@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 
 use super::cluster::{KUBECTL, boots, no_node_is_cordoned, says, shows, until};
-use crate::cluster::{Cluster, NODES, STATE, VALUES_FLAG, save_values};
+use crate::cluster::{Cluster, NODES, STATE, save_values};
 use crate::jobs;
 use crate::reboots::{GUIDE, RESTART, edited};
 
@@ -46,10 +46,11 @@ async fn install(cluster: &Cluster, more: &str) -> Result<()> {
     let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
     save_values(GUIDE, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
     let flags = format!(
-        "{VALUES_FLAG} --set reboot.plan.spec.pace.allowControlPlaneOutage=true {more} \
+        "--set reboot.plan.spec.pace.allowControlPlaneOutage=true {more} \
          --set reboot.rebootCommand={RESTART},reboot.sentinelCommand='test -e /run/reboot-required'"
     );
-    cluster.follow(GUIDE, "2. Install the chart", &[(VALUES_FLAG, &flags)]).await.map(drop)
+    cluster.helm("0.1.0", &flags).await?;
+    cluster.follow(GUIDE, "2. Install the chart", &[]).await.map(drop)
 }
 
 async fn reboots_all(cluster: &Cluster, nodes: &[&str]) -> Result<()> {

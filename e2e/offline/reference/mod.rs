@@ -74,7 +74,7 @@ fn regenerated(page: &str) -> String {
 
 #[test]
 fn the_reference_is_that_of_the_code() {
-    let pages = ["commands", "events", "fields", "gates", "labels", "reasons", "values"];
+    let pages = ["commands", "events", "fields", "labels", "reasons", "states", "values"];
     let pages = pages.map(|name| format!("docs/reference/{name}"));
     for name in pages.iter().map(String::as_str).chain(["e2e/cases/README"]) {
         let path = in_repository(&format!("{name}.md"));

@@ -1,4 +1,4 @@
-//! The states of a maintenance. `docs/reference/failures.md` draws them.
+//! The states of a maintenance. `docs/reference/states.md` draws them.
 
 use serde::{Deserialize, Serialize};
 

@@ -16,7 +16,7 @@ use super::{Capacity, MaintenanceState, WaitFor, lenient};
 #[serde(rename_all = "camelCase")]
 pub struct MaintenanceStatus {
     /// The state of the maintenance while the plan waits for the node: Empty, Requested or Returning, or Offered or Leaving if Karpenter
-    /// replaces the node. See docs/reference/failures.md#the-states-of-a-maintenance.
+    /// replaces the node. See docs/reference/states.md#the-states-of-a-maintenance.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub state: Option<MaintenanceState>,

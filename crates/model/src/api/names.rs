@@ -125,7 +125,8 @@ pub const ALLOW_DELETE: &str = "drainplan.dev/allow-delete";
 pub const JOB: &str = "drainplan.dev/job";
 /// Namespace of the Jobs of plans in the manifests and in the chart.
 pub const JOBS_NAMESPACE: &str = "drainplan-jobs";
-/// Annotation on a CronJob: Set it to `true`, to run the Jobs from this template on the drained node.
+/// Annotation on a CronJob: With `true`, the Jobs from this template run on the drained node, and with `false` on another one. A template
+/// with access to its host needs one of the two values.
 pub const ON_NODE: &str = "drainplan.dev/on-node";
 /// Annotation on a Job: The controller has started the Job, and never starts it again.
 pub const JOB_STARTED: &str = "drainplan.dev/started";

@@ -49,7 +49,7 @@ pub enum NodePhase {
 }
 
 impl NodePhase {
-    /// Returns the phases that may follow this one in a run. `docs/reference/gates.md` draws them.
+    /// Returns the phases that may follow this one in a run. `docs/reference/states.md` draws them.
     #[must_use]
     pub fn successors(self) -> &'static [Self] {
         match self {

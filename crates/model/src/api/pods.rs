@@ -302,7 +302,7 @@ impl PodPolicy {
         self.when_blocked == Some(WhenBlocked::EvictOthers)
     }
 
-    /// Whether pods that can never be evicted are moved with an extra replica.
+    /// Whether the plan starts the replacements of blocked pods first.
     #[must_use]
     pub fn surges(&self) -> bool {
         matches!(self.surge, Some(Surge::WhenBlocked | Surge::Singletons))

@@ -432,7 +432,7 @@ reasons! {
         /// Nodes would be blocked if the waiting plan ran now. See docs/reference/forecasts.md#a-waiting-plan-is-rehearsed.
         NodesWouldBlock,
         /// The plan relies on the reboot component, which does not work on the named nodes. Install or upgrade it, or check its
-        /// pods. See docs/troubleshooting/plan-does-not-start.md#a-pod-of-the-reboot-component-is-not-ready.
+        /// pods. See docs/troubleshooting/node-does-not-reboot.md#a-pod-of-the-reboot-component-is-not-ready.
         NoRebootAgent,
         /// `nodes.when` or `matchLabels` has a label that begins with `drainplan.`, but that drainplan never sets, or
         /// `reboot-required` without its prefix. Correct its spelling.

@@ -268,7 +268,7 @@ pub struct Columns {
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PodCounts {
-    /// Number of pods that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number includes
+    /// Number of pods that the plan has evicted, or deleted at the deadline. The number includes
     /// pods that are still terminating.
     pub evicted: i32,
     /// Pods that cannot be evicted now.
@@ -288,7 +288,7 @@ pub struct NodeStatus {
     pub uid: String,
     /// Phase of the node.
     pub phase: NodePhase,
-    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/reference/gates.md lists all stages.
+    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/reference/states.md lists all stages.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
     pub stage: Option<String>,
@@ -349,7 +349,7 @@ pub struct NodeStatus {
     /// Number of pods in podsLeft that are terminating.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub pods_terminating: i32,
-    /// Number of pods of this node that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number
+    /// Number of pods of this node that the plan has evicted, or deleted at the deadline. The number
     /// includes pods that are still terminating.
     pub pods_evicted: i32,
     /// Pods that cannot be evicted now, at most 20.

@@ -126,7 +126,7 @@ fn is_serving(ctx: &Context<'_>, pod: &Pod) -> bool {
     pod.ready && !pod.terminating() && !ctx.memory.evictions.is_in_flight(&pod.uid)
 }
 
-/// Whether a pod leaves by an eviction, and not by its operator or with an extra replica.
+/// Whether a pod leaves by an eviction, and not by its operator.
 fn is_evicted(judged: &JudgedPod) -> bool {
     judged.judgement.treatment == Treatment::Evict
         && !judged.never_clears()

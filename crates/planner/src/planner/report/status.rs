@@ -462,7 +462,7 @@ fn drained_again(
 }
 
 /// Whether a pending node is listed: the plan cannot take it. A preflight lists all nodes that a gate holds, and nodes with pods that
-/// cannot be evicted now or that move with an extra replica.
+/// cannot be evicted now or whose replacements start first.
 fn is_listed(draft: &PlanDraft<'_>, name: &Text, hold: &Hold) -> bool {
     let is_special = |pods: &EvictablePods| pods.held().next().is_some() || pods.surged().next().is_some();
     match hold.scope {

@@ -1,4 +1,4 @@
-//! The state of a maintenance after sequences from ordinary operations, as `docs/reference/failures.md` draws it.
+//! The state of a maintenance after sequences from ordinary operations, as `docs/reference/states.md` draws it.
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
