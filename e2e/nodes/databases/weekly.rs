@@ -17,11 +17,12 @@ const WEEK: SignedDuration = SignedDuration::from_hours(7 * 24);
 /// How long a run may take for each node, in addition to [`TIMEOUT`].
 const PER_NODE: Duration = Duration::from_mins(2);
 
-/// Returns the sample without its window.
+/// Returns the sample without its window. As docs/guides/databases.md says, it gives up the emptyDir volumes of the database.
 pub fn manifest() -> Result<Value> {
     let sample = std::fs::read_to_string(in_repository(&format!("manifests/samples/{NAME}.yaml")))?;
     let mut plan: Value = serde_saphyr::from_str(&sample)?;
     plan["spec"].as_object_mut().context("the plan has no spec")?.remove("windows");
+    plan["spec"]["pods"]["emptyDir"] = json!("Evict");
     Ok(plan)
 }
 
