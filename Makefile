@@ -78,7 +78,7 @@ test-slow: $(SLOW) ## Runs make test-extended, and the tests that take hours tog
 bench: bench-drain bench-fleet bench-decisions bench-forecast bench-budgets ## Measures drains, memory and commands; run nothing else meanwhile.
 
 # Go compiles the control plane on the cores that cargo leaves idle. The pipe carries nothing: it only runs the two side by side.
-demo: ## Drains the nodes of a real control plane while you watch. DEMO_KEEP=1 keeps the cluster.
+demo: ## Gets a stuck upgrade through, and drains nodes by a plan, on a real control plane. DEMO_KEEP=1 keeps the cluster.
 	@set -o pipefail; e2e/testbed quick-bin 2>&1 >/dev/null | cat >&2 | $(MAKE) build
 	@programs=$$(e2e/testbed quick-bin) && TESTBED_BIN=$$programs $(STAGE) "demo" $(DEBUG)/examples/demo
 
