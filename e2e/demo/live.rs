@@ -12,7 +12,7 @@ use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt as _;
 use tokio::time::Instant;
 
-use super::screen::{Colour, cut, paint, say};
+use super::screen::{Colour, cut, paint, say, typed};
 use super::story::{PLAN, REPLICAS, Story};
 
 /// Timeout for the plan.
@@ -182,7 +182,7 @@ pub async fn print_report(installation: &Installation) -> Result<()> {
     let sorted = "--sort-by=.eventTime";
     let events = ["get", "events", sorted, columns, "--field-selector", &about];
     let events = installation.testbed.kubectl(&events).await?;
-    say!("{}", paint(Colour::Faint, "$ kubectl get events   (those about the plan)"));
+    typed("kubectl get events   (those about the plan)");
     events.lines().for_each(|line| say!("{}", cut(line, WIDTH + 22)));
     Ok(())
 }

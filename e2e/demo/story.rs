@@ -1,7 +1,9 @@
 //! The nodes and workloads of the demo.
 
 use anyhow::{Result, ensure};
-use harness::{Installation, PlanRun, Recorder, Request, Template, TestNamespace, node_of, nodes, uid};
+use harness::{
+    Installation, PlanRun, Recorder, Request, Template, TestNamespace, node_of, nodes, ready_pods, uid,
+};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use k8s_openapi::api::events::v1::Event;
 use kube::{Api, Client};
@@ -96,4 +98,15 @@ async fn load_shop(
     }
     shop.budget_allows("web", i32::try_from(REPLICAS)?, at_once).await?;
     Ok(pods.iter().map(uid).collect())
+}
+
+/// Returns the lowest number of Ready pods at any time.
+pub fn fewest_ready(pods: &Recorder<Pod>, app: &str) -> usize {
+    let mut fewest = usize::MAX;
+    pods.with(|record| {
+        record.replay(pods.listed(), |pods, _| {
+            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), app));
+        });
+    });
+    fewest
 }

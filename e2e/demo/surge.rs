@@ -4,13 +4,14 @@ use std::time::Duration;
 
 use anyhow::Result;
 use drainplan::api::PlanPhase;
-use harness::{Installation, PlanRun, Recorder, Request, ready_pods};
+use harness::{Installation, PlanRun, Recorder, Request};
 use k8s_openapi::api::core::v1::Pod;
 use kube::Api;
 use serde_json::json;
 
 use super::held::{HELD, Held};
 use super::screen::{judge, tell, typed};
+use super::story::fewest_ready;
 
 const PLAN: &str = "without-downtime";
 /// Timeout for the plan.
@@ -64,15 +65,4 @@ pub async fn run(installation: &Installation) -> Result<bool> {
     wrong.extend(ended.err().map(|error| format!("{error:#}")));
     wrong.extend(writes.iter().map(Request::line));
     Ok(judge(EXPECTED, &wrong))
-}
-
-/// Returns the lowest number of Ready pods at any time.
-pub fn fewest_ready(pods: &Recorder<Pod>, app: &str) -> usize {
-    let mut fewest = usize::MAX;
-    pods.with(|record| {
-        record.replay(pods.listed(), |pods, _| {
-            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), app));
-        });
-    });
-    fewest
 }

@@ -7,7 +7,7 @@ use serde_json::{Map, json};
 
 use super::commands::{self, Running};
 use super::screen::{judge, say, tell};
-use super::surge::fewest_ready;
+use super::story::fewest_ready;
 
 /// Each zone has one old node, and gets one new node.
 const ZONES: [&str; 2] = ["eu-west-1a", "eu-west-1b"];

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use anyhow::Result;
 use drainplan::api::{DrainPlanStatus, NodePhase, Outlook, PlanPhase, WaitingPod};
-use harness::{Check, Installation, Request, TIMEOUT, cordoned, drainplan_keys, ready_pods};
+use harness::{Check, Installation, Request, TIMEOUT, cordoned, drainplan_keys};
 use kube::ResourceExt as _;
 
 use super::held::{HELD, Held};
 use super::screen::{Colour, judge, paint, say};
-use super::story::{ON_EACH, PLAN, REPLICAS, Story, WITH_SHOP};
+use super::story::{ON_EACH, PLAN, REPLICAS, Story, WITH_SHOP, fewest_ready};
 use super::{server, upgrade};
 
 /// An expectation.
@@ -224,12 +224,7 @@ fn moved(story: &Story, evictions: &[Request]) -> Finding {
 }
 
 fn stayed_ready(story: &Story) -> Finding {
-    let mut fewest = usize::MAX;
-    story.shop.with(|record| {
-        record.replay(story.shop.listed(), |pods, _| {
-            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), "web"));
-        });
-    });
+    let fewest = fewest_ready(&story.shop, "web");
     check(fewest + 1 >= story.originals.len(), || format!("only {fewest} of {REPLICAS} at some moment"))
 }
 
