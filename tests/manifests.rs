@@ -415,3 +415,18 @@ fn the_sample_for_deadlocks_has_a_monitor_that_notices_other_runtimes_than_docke
         );
     }
 }
+
+#[test]
+fn each_key_for_k9s_is_a_command_of_the_plugin() {
+    let file: Value = object("k9s/plugins.yaml");
+    for (name, key) in file["plugins"].as_object().unwrap() {
+        let words: Vec<String> = serde_json::from_value(key["args"].clone()).unwrap();
+        // The last `sh` is the `$0` of the script, which passes the other words on.
+        let arguments = words.rsplit(|word| word == "sh").next().unwrap();
+        let arguments = arguments.iter().map(|word| word.replace('$', "").to_lowercase());
+        let mut plugin = Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"));
+        let output = plugin.args(arguments).arg("--kubeconfig=absent").output().unwrap();
+        let error = String::from_utf8(output.stderr).unwrap();
+        assert!(error.contains("cannot read the kubeconfig absent"), "{name}: {error}");
+    }
+}

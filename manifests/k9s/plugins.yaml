@@ -30,14 +30,14 @@ plugins:
     scopes: [drainplans]
     command: env
     args: [KUBECONFIG=$KUBECONFIG, sh, -c, *run, sh, status, $NAME, --watch, --context=$CONTEXT, --cluster=$CLUSTER]
-  drainplan-stop:
+  drainplan-suspend:
     shortCut: s
-    description: Stop plan
+    description: Suspend plan
     scopes: [drainplans]
     dangerous: true
     confirm: true
     command: env
-    args: [KUBECONFIG=$KUBECONFIG, sh, -c, *run, sh, stop, $NAME, --context=$CONTEXT, --cluster=$CLUSTER]
+    args: [KUBECONFIG=$KUBECONFIG, sh, -c, *run, sh, suspend, $NAME, --context=$CONTEXT, --cluster=$CLUSTER]
   drainplan-resume:
     shortCut: r
     description: Resume plan
