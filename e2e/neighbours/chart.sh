@@ -73,7 +73,7 @@ wrong_values_change_nothing() {
     local before change
     before=$(plan '{.metadata.generation}')
     cp "$RELEASE" "$WORK/right.yaml"
-    for change in 's|Europe/Berlin|CEST|;IANA' 's|windows:|windwos:|;windwos' 's|# pods: {emptyDir: Evict}|pods: {emptyDir: true}|;emptyDir' '/enabled: true/d;enabled is not'; do
+    for change in 's|Europe/Berlin|CEST|;IANA' 's|windows:|windwos:|;windwos' 's|# pods: \{emptyDir: Evict\}|pods: {emptyDir: true}|;emptyDir' '/enabled: true/d;enabled is not'; do
         edit "${change%;*}; s|20%|30%|"
         publish
         refuses "${change##*;}"
