@@ -11,7 +11,7 @@ use super::question::Question;
 use super::unread::{absent_kinds, describe_absent};
 use super::verdict::Verdict;
 use crate::api::words::{count, list};
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanWarning, Problem, WarningReason};
+use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeReason, PlanWarning, Problem, WarningReason};
 use crate::planner::{Calendar, impact_as_problems, selects};
 
 /// When a plan will be done, and what holds it up. Programs read its JSON, so its keys stay.
@@ -313,7 +313,11 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
     let closes_at = window.and_then(|window| window.closes);
     let mut nodes: Vec<NodeForecast> =
         course.nodes.into_iter().map(|(name, course)| node(name, course, ends_at)).collect();
-    nodes.sort_by(|a, b| (a.blocked, a.starts_at, &a.name).cmp(&(b.blocked, b.starts_at, &b.name)));
+    // Causes come before their consequences, because readers show only the first blocked nodes.
+    nodes.sort_by_cached_key(|node| {
+        let is_consequence = node.reason.as_deref() == Some(NodeReason::PlanEnded.as_str());
+        (node.blocked, is_consequence, node.starts_at, node.name.clone())
+    });
     let mut warnings = course.warnings;
     // `faster_by` has the present saving.
     warnings.retain(|warning| warning.known_reason() != Some(WarningReason::FasterOrder));

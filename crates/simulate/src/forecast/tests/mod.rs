@@ -479,6 +479,19 @@ fn a_plan_that_idles_for_two_days_ends() {
 }
 
 #[test]
+fn the_worst_case_names_the_cause_and_not_the_nodes_after_it() {
+    let mut spec = over(&["a", "b"]);
+    spec["timeouts"] = json!({"node": "2m"});
+    spec["maxFailedNodes"] = json!(0);
+    let slow = json!({"spec": {"terminationGracePeriodSeconds": 300}});
+    let objects =
+        Objects::nodes(&["a", "b", "spare"]).service("web", &["a"], 1).change("Pod", "web-0", &slow);
+    let slowest = forecast(&objects.ask(&spec)).unwrap().slowest.unwrap();
+    assert_eq!(slowest.blocked_nodes, 2);
+    assert!(slowest.message.as_ref().unwrap().contains("grace period 300 s"), "{slowest:#?}");
+}
+
+#[test]
 fn nodes_that_the_plan_never_starts_are_blocked() {
     let mut question = reboots(&json!({"canary": {"soak": "1h"}}), 1);
     question.plans[0].spec.timeouts = serde_json::from_value(json!({"plan": "30m"})).unwrap();
