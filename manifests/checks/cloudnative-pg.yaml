@@ -1,7 +1,7 @@
 # CloudNativePG: each PostgreSQL cluster has all its instances Ready, and no switchover, failover or upgrade is in progress.
 # Hibernated clusters pass: they have no pods. The check does not prove that replicas have caught up, unless the cluster's readiness
 # probe has the type `streaming` and a `maximumLag`. It does not look at backups or WAL archiving.
-# Apply this file to see the result, which changes no node. Then copy `checks` and `pods` into your own plan.
+# Apply this file to see the result, which changes no node. Then copy `checks` into your own plan.
 #   kubectl apply --server-side -f manifests/checks/cloudnative-pg.yaml
 #   kubectl drainplan status check-cloudnative-pg
 apiVersion: rbac.authorization.k8s.io/v1
