@@ -141,10 +141,14 @@ async fn gave_no_false_warning(cluster: &Cluster, plan: &WeeklyPlan<'_>) -> Resu
     Ok(())
 }
 
+/// The grace period of an instance is as long as `timeouts.node`, so a success needs the real time of a stop.
 async fn forecast_says_done(cluster: &Cluster, run: i32) -> Result<()> {
+    let command = format!("kubectl drainplan forecast -f - <<<'{}'", weekly::manifest()?);
+    let said = cluster.sh(&format!("{command} | tee {STATE}/logs/forecast-{run}.txt || true")).await?;
+    ensure!(said.contains("1800"), "the forecast does not name the grace period:\n{said}");
+
     let file = format!("forecast-{run}.json");
-    let command = format!("kubectl drainplan forecast -o json -f - <<<'{}'", weekly::manifest()?);
-    let text = cluster.sh(&format!("{command} | tee {STATE}/logs/{file}")).await?;
+    let text = cluster.sh(&format!("{command} --termination 1m -o json | tee {STATE}/logs/{file}")).await?;
     let forecast: Value = serde_json::from_str(&text)?;
     let nodes = forecast["nodes"].as_array().context("the forecast has no nodes")?;
     let done = nodes.iter().filter(|node| node["blocked"] == false && node["endsAt"].is_string()).count();
@@ -175,7 +179,7 @@ async fn ready_check_passes(cluster: &Cluster) -> Result<()> {
         "kubectl apply --server-side -f {READY_CHECK} --selector drainplan.dev/aggregate-to-checks
         account=system:serviceaccount:drainplan-system:drainplan-controller
         until kubectl auth can-i list clusters --as $account; do ((SECONDS < 90)); sleep 1; done
-        kubectl apply --server-side -f {READY_CHECK}"
+        sed 's/# pods:/pods:/' {READY_CHECK} | kubectl apply --server-side -f -"
     );
     cluster.sh(&apply).await?;
     let result = preflight_result(&plan).await;
