@@ -4,10 +4,9 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail};
-use drainplan::api::{DrainPlan, PlanPhase};
+use drainplan::api::PlanPhase;
 use harness::{Installation, PlanRun, Testbed};
 use jiff::Timestamp;
-use kube::CustomResourceExt as _;
 use serde_json::{Value, json};
 
 use super::workload::{TARGETS, Workload};
@@ -57,12 +56,6 @@ impl Contender {
         }
     }
 
-    /// Returns why it cannot run here.
-    pub fn missing(self) -> Option<&'static str> {
-        let lacks = self == Self::PlanAll && !has_field("/pace/properties/maxConcurrentNodes");
-        lacks.then_some("the schema has no pace.maxConcurrentNodes, so a plan takes one node at a time")
-    }
-
     /// Prepares the cluster before the drain.
     pub async fn prepare(self, testbed: Testbed, controller: &Path) -> Result<Ready> {
         match self {
@@ -100,33 +93,14 @@ impl Contender {
     }
 
     fn spec(self) -> Value {
-        let mut spec = json!({
+        let nodes = if self == Self::PlanAll { json!("100%") } else { json!(1) };
+        json!({
             "nodes": {"selector": {"matchLabels": {"pool": TARGETS}}},
+            // kubectl does not wait for replacements between nodes either.
+            "pace": {"maxConcurrentNodes": nodes, "awaitReplacements": false},
             "afterDrain": {"waitFor": "Nothing", "then": "KeepCordoned"},
-        });
-        let mut pace = serde_json::Map::new();
-        if has_field("/pace/properties/maxConcurrentNodes") {
-            let nodes = if self == Self::PlanAll { json!("100%") } else { json!(1) };
-            pace.insert("maxConcurrentNodes".to_owned(), nodes);
-        }
-        // kubectl does not wait for replacements between nodes either.
-        if has_field("/pace/properties/awaitReplacements") {
-            pace.insert("awaitReplacements".to_owned(), json!(false));
-        }
-        if !pace.is_empty()
-            && let Some(spec) = spec.as_object_mut()
-        {
-            spec.insert("pace".to_owned(), Value::Object(pace));
-        }
-        spec
+        })
     }
-}
-
-/// Whether the schema of a plan's spec has a field.
-fn has_field(path: &str) -> bool {
-    let schema = serde_json::to_value(DrainPlan::crd()).unwrap_or_default();
-    let spec = "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties";
-    schema.pointer(&format!("{spec}{path}")).is_some()
 }
 
 /// A cluster, with a running controller if plans drain.

@@ -139,13 +139,9 @@ async fn run(arguments: &Arguments) -> Result<bool> {
     let mut good = true;
     for workload in &arguments.workloads {
         println!("{}", workload.describe());
-        let mut all: Vec<Rounds> = Vec::new();
-        for contender in ALL.into_iter().filter(|it| it.name().contains(&arguments.only)) {
-            match contender.missing() {
-                Some(why) => journal.condition(format!("{} does not take part: {why}", contender.name())),
-                None => all.push(Rounds { contender, measured: Vec::new(), cycles: Vec::new() }),
-            }
-        }
+        let chosen = ALL.into_iter().filter(|it| it.name().contains(&arguments.only));
+        let mut all: Vec<Rounds> =
+            chosen.map(|contender| Rounds { contender, measured: Vec::new(), cycles: Vec::new() }).collect();
         for round in 0..arguments.rounds {
             // The order changes from round to round.
             let len = all.len();
