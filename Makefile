@@ -75,7 +75,7 @@ test-systems: testbed ## Runs the shipped programs with Fedora's resolver, on ar
 
 test-slow: $(SLOW) ## Runs make test-extended, and the tests that take hours together. For each night.
 
-bench: bench-drain bench-fleet bench-decisions bench-forecast bench-budgets ## Measures drains, memory and commands; run nothing else meanwhile.
+bench: bench-drain bench-fleet bench-decisions bench-budgets bench-forecast ## Measures drains, memory and commands; run nothing else meanwhile.
 
 # Go compiles the control plane on the cores that cargo leaves idle. The pipe carries nothing: it only runs the two side by side.
 demo: ## Gets a stuck upgrade through, and drains nodes by a plan, on a real control plane. DEMO_KEEP=1 keeps the cluster.
