@@ -145,6 +145,7 @@ async fn gave_no_false_warning(cluster: &Cluster, plan: &WeeklyPlan<'_>) -> Resu
 async fn forecast_says_done(cluster: &Cluster, run: i32) -> Result<()> {
     let command = format!("kubectl drainplan forecast -f - <<<'{}'", weekly::manifest()?);
     let said = cluster.sh(&format!("{command} | tee {STATE}/logs/forecast-{run}.txt || true")).await?;
+    ensure!(said.starts_with("weekly-reboots may fail."), "the forecast has no doubt:\n{said}");
     ensure!(said.contains("1800"), "the forecast does not name the grace period:\n{said}");
 
     let file = format!("forecast-{run}.json");
