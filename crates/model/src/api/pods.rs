@@ -7,7 +7,7 @@ use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{PlanDuration, RequirementOperator, name_rules, names};
+use super::{DrainPlanSpec, PlanDuration, RequirementOperator, name_rules, names};
 
 /// Which pods may be evicted, and how.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -263,6 +263,29 @@ pub struct PodRequirement {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16), inner(length(max = 63)), transform = name_rules::label_values)]
     pub values: Vec<String>,
+}
+
+impl DrainPlanSpec {
+    /// Returns `spec.pods`, or its defaults.
+    #[must_use]
+    pub fn pod_policy(&self) -> PodPolicy {
+        let mut policy = self.pods.clone().unwrap_or_default();
+        if !self.method().evicts {
+            // Karpenter evicts these pods, so they block no node.
+            policy.unmanaged = Some(Eviction::Evict);
+            policy.empty_dir = Some(Eviction::Evict);
+            policy.unbudgeted = Some(Unbudgeted::AllAtOnce);
+        }
+        policy.deletes_nodes = self.expects_new_nodes();
+        policy.counts_on = if self.may_strand_pods() || self.nodes.watches_faults() {
+            CountsOn::All
+        } else if self.nodes_return() {
+            CountsOn::Returning
+        } else {
+            CountsOn::None
+        };
+        policy
+    }
 }
 
 impl PodPolicy {
