@@ -797,8 +797,8 @@ spec:
                     type: string
                   emptyDir:
                     description: |-
-                      Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. The field does not apply to
-                      hostPath volumes. See docs/reference/blocked-pods.md#data-on-the-node. Default: Refuse.
+                      Whether to evict all pods with emptyDir volumes, including those of future workloads. An eviction deletes the data in these
+                      volumes. To allow that only for some pods, use rules[].allow. See docs/reference/losses.md. Default: Refuse.
 
                       Possible enum values:
                        - `Refuse`: Do not evict these pods. They block the drain of their node.
@@ -819,8 +819,8 @@ spec:
                   protected:
                     description: |-
                       Whether to honor the annotations that ask not to evict a pod: karpenter.sh/do-not-disrupt and
-                      cluster-autoscaler.kubernetes.io/safe-to-evict=false. The field also applies to pods with eviction responders. Default:
-                      Honor.
+                      cluster-autoscaler.kubernetes.io/safe-to-evict=false. The field also applies to pods with eviction responders. To
+                      evict only some of these pods, use rules[].allow. Default: Honor.
 
                       Possible enum values:
                        - `Honor`: Do not evict a pod that has one of these annotations.
@@ -831,18 +831,19 @@ spec:
                     type: string
                   rules:
                     description: |-
-                      Rules that evict, skip or wait for certain pods. The first rule that matches a pod applies. If no rule matches, the plan
-                      follows the pod's label cluster.x-k8s.io/drain, if the label has the value skip or wait-completed.
+                      Rules that evict, skip or wait for certain pods, or allow a loss for them. A pod gets the action of the first matching rule that
+                      has one, and the order of the first matching rule that has one. Without an action, the plan follows the pod's label
+                      cluster.x-k8s.io/drain, if the label has the value skip or wait-completed.
                     items:
-                      description: What to do with the pods that match.
+                      description: What to do with the pods that match, and what they may lose.
                       properties:
                         action:
                           description: |-
-                            What to do with the pods that match the rule.
+                            What to do with the pods that match the rule. No default.
 
                             Possible enum values:
-                             - `Evict`: Evict these pods, even if they lose the data in a hostPath volume or on a node that is deleted, or if their Job then fails.
-                             - `Skip`: Leave these pods on the node. The node counts as empty although they still run.
+                             - `Evict`: Evict these pods, even if their Job then fails. This action allows no loss of data.
+                             - `Skip`: Leave these pods on the node. The node counts as empty although they still run, unless its deletion would cost them something.
                              - `AwaitCompletion`: Wait until these pods have finished, instead of evicting them.
                              - `AwaitOperator`: Cordon the node, and wait until the operator of these pods has moved them. timeouts.operator limits the wait. This action applies only if the PodDisruptionBudget of the pods never allows an eviction. Otherwise the plan evicts the pods.
                           enum:
@@ -851,6 +852,27 @@ spec:
                           - AwaitCompletion
                           - AwaitOperator
                           type: string
+                        allow:
+                          description: |-
+                            What the pods that match the rule may lose. The lists of all matching rules add up. A pod that would lose anything else blocks
+                            its node. See docs/reference/losses.md. No default.
+                          items:
+                            description: |-
+                              What a pod can lose in a drain.
+
+                              Possible enum values:
+                               - `EmptyDir`: The data in the pod's emptyDir volumes.
+                               - `NodeData`: The data in a hostPath or local volume, which the pod's replacement does not get.
+                               - `Unmanaged`: The pod itself, because no controller creates it again.
+                               - `Protected`: The protection by an annotation that forbids the pod's eviction.
+                            enum:
+                            - EmptyDir
+                            - NodeData
+                            - Unmanaged
+                            - Protected
+                            type: string
+                          maxItems: 8
+                          type: array
                         atMost:
                           description: |-
                             How long the action AwaitCompletion waits, counted from when the plan starts the node. Then the plan evicts the pods, as
@@ -1006,13 +1028,13 @@ spec:
                                   key.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') &&
                                   key.indexOf('/') <= 253)
                           type: object
-                      required:
-                      - action
                       type: object
                       x-kubernetes-validations:
+                      - message: "this rule has no effect: set allow, action or order"
+                        rule: has(self.action) || has(self.order) || (has(self.allow) && size(self.allow) > 0)
                       - message: "atMost limits the wait for a pod to finish: set action: AwaitCompletion"
-                        rule: "!has(self.atMost) || self.action == 'AwaitCompletion'"
-                    maxItems: 50
+                        rule: "!has(self.atMost) || (has(self.action) && self.action == 'AwaitCompletion')"
+                    maxItems: 500
                     type: array
                   surge:
                     description: |-
@@ -1043,8 +1065,9 @@ spec:
                   unbudgetedWait:
                     description: |-
                       How long the plan waits at most for a replacement pod to be Ready before it evicts the next pod of the workload. This field
-                      applies only with unbudgeted: OneAtATime. The last Ready pod of a workload stays longer while a replacement has failed. See
-                      docs/reference/blocked-pods.md#the-last-ready-pod. Default: 2m.
+                      applies only with unbudgeted: OneAtATime. The last Ready pod of a workload stays longer while a replacement has failed. Unless
+                      you set this field, that pod also stays while a replacement is slow. See docs/reference/blocked-pods.md#the-last-ready-pod.
+                      Default: 2m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1056,7 +1079,8 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   unmanaged:
                     description: |-
-                      Whether to evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. Default: Refuse.
+                      Whether to evict all pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. To allow that only for
+                      some pods, use rules[].allow. Default: Refuse.
 
                       Possible enum values:
                        - `Refuse`: Do not evict these pods. They block the drain of their node.
@@ -1433,8 +1457,8 @@ spec:
               rule: "!has(self.nodes.maxSignalled) || (has(self.repeat) && self.repeat == 'WhenNeeded') || (has(self.nodes.when) && self.nodes.when.exists(signal, !has(signal.label)))"
             - message: "Karpenter replaces only nodes that have drifted: with afterDrain.waitFor: Replacement, set nodes.when: [{label: drainplan.dev/replacement-required}]"
               rule: "!has(self.afterDrain) || !has(self.afterDrain.waitFor) || self.afterDrain.waitFor != 'Replacement' || (has(self.nodes.when) && size(self.nodes.when) == 1 && has(self.nodes.when[0].label) && self.nodes.when[0].label == 'drainplan.dev/replacement-required')"
-            - message: "Karpenter drains and deletes these nodes: with afterDrain.waitFor: Replacement, remove jobs, onNodeTimeout, timeouts.operator, timeouts.termination, pace.order, pace.awaitCapacity, afterDrain.awaitVolumesDetached, afterDrain.leaveLoadBalancers, afterDrain.then: KeepCordoned, and all of pods but surge, daemonSetBudgets and rules with Evict or AwaitOperator"
-              rule: "!has(self.afterDrain) || !has(self.afterDrain.waitFor) || self.afterDrain.waitFor != 'Replacement' || !((has(self.pods) && (has(self.pods.unmanaged) || has(self.pods.emptyDir) || has(self.pods.protected) || has(self.pods.gracePeriodSeconds) || has(self.pods.whenBlocked) || has(self.pods.unbudgeted) || has(self.pods.unbudgetedWait) || (has(self.pods.rules) && self.pods.rules.exists(rule, !(rule.action in ['Evict', 'AwaitOperator']))))) || has(self.jobs) || has(self.onNodeTimeout) || (has(self.timeouts) && (has(self.timeouts.operator) || has(self.timeouts.termination))) || (has(self.pace) && (has(self.pace.order) || has(self.pace.awaitCapacity))) || has(self.afterDrain.awaitVolumesDetached) || has(self.afterDrain.leaveLoadBalancers) || (has(self.afterDrain.then) && self.afterDrain.then == 'KeepCordoned'))"
+            - message: "Karpenter drains and deletes these nodes: with afterDrain.waitFor: Replacement, remove jobs, onNodeTimeout, timeouts.operator, timeouts.termination, pace.order, pace.awaitCapacity, afterDrain.awaitVolumesDetached, afterDrain.leaveLoadBalancers, afterDrain.then: KeepCordoned, pods.gracePeriodSeconds, pods.whenBlocked, pods.unbudgeted, pods.unbudgetedWait, and the rules with Skip or AwaitCompletion"
+              rule: "!has(self.afterDrain) || !has(self.afterDrain.waitFor) || self.afterDrain.waitFor != 'Replacement' || !((has(self.pods) && (has(self.pods.gracePeriodSeconds) || has(self.pods.whenBlocked) || has(self.pods.unbudgeted) || has(self.pods.unbudgetedWait) || (has(self.pods.rules) && self.pods.rules.exists(rule, has(rule.action) && !(rule.action in ['Evict', 'AwaitOperator']))))) || has(self.jobs) || has(self.onNodeTimeout) || (has(self.timeouts) && (has(self.timeouts.operator) || has(self.timeouts.termination))) || (has(self.pace) && (has(self.pace.order) || has(self.pace.awaitCapacity))) || has(self.afterDrain.awaitVolumesDetached) || has(self.afterDrain.leaveLoadBalancers) || (has(self.afterDrain.then) && self.afterDrain.then == 'KeepCordoned'))"
           status:
             default:
               observedGeneration: -1
@@ -2436,6 +2460,14 @@ spec:
                     maintenance:
                       description: The progress of the node's maintenance.
                       properties:
+                        awaitedPods:
+                          additionalProperties:
+                            format: int32
+                            type: integer
+                          description: |-
+                            Internal: the UIDs of the workloads on a node that has started only because an autoscaler is expected to add a node. Each has the
+                            number of its pods that had a node then. The drain ends only when as many have one again.
+                          type: object
                         bootedAgain:
                           description: >-
                             Whether the node was unhealthy after its reboot, and has booted again without a
@@ -2620,6 +2652,11 @@ spec:
                                 - EditPlan
                                 - Other
                                 type: string
+                              lines:
+                                description: Lines of YAML to paste into the place that the text names.
+                                items:
+                                  type: string
+                                type: array
                               offersPlanEdit:
                                 description: Whether a change of the plan is among the ways that the text offers.
                                 type: boolean
@@ -2996,6 +3033,11 @@ spec:
                                 - EditPlan
                                 - Other
                                 type: string
+                              lines:
+                                description: Lines of YAML to paste into the place that the text names.
+                                items:
+                                  type: string
+                                type: array
                               offersPlanEdit:
                                 description: Whether a change of the plan is among the ways that the text offers.
                                 type: boolean
@@ -3139,6 +3181,11 @@ spec:
                             - EditPlan
                             - Other
                             type: string
+                          lines:
+                            description: Lines of YAML to paste into the place that the text names.
+                            items:
+                              type: string
+                            type: array
                           offersPlanEdit:
                             description: Whether a change of the plan is among the ways that the text offers.
                             type: boolean

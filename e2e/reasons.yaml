@@ -16,11 +16,10 @@
 
 - row: Protected/NeverClears
   message: >-
-    The annotation cluster-autoscaler.kubernetes.io/safe-to-evict: “false” protects this pod, and the plan honours that
-    (spec.pods.protected: Honor).
+    The annotation cluster-autoscaler.kubernetes.io/safe-to-evict: “false” protects this pod, and the plan honours that.
   remedy: >-
-    once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or set
-    spec.pods.protected: Ignore in the plan, which evicts all protected pods on its nodes
+    once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or
+    add a rule for it with allow: [Protected] to spec.pods.rules
   kind: Other
   case: 68
 
@@ -28,22 +27,21 @@
   when: the pod has an eviction responder
   message: >-
     spec.evictionResponders names “example.com/migrate”, which expects to move this pod itself. An eviction would pass
-    over that responder, so the plan treats the pod as protected (spec.pods.protected: Honor).
+    over that responder, so the plan treats the pod as protected.
   remedy: >-
-    let the responder move the pod, for example with an EvictionRequest, or set spec.pods.protected: Ignore in the plan,
-    which evicts all protected pods on its nodes
+    let the responder move the pod, for example with an EvictionRequest, or
+    add a rule for it with allow: [Protected] to spec.pods.rules
   kind: Other
   unit: the field is alpha, and the API server drops it by default
 
 - row: Protected/MayClear
   when: a pod of a Job
   message: >-
-    The annotation cluster-autoscaler.kubernetes.io/safe-to-evict: “false” protects this pod, and the plan honours that
-    (spec.pods.protected: Honor). It may finish by itself.
+    The annotation cluster-autoscaler.kubernetes.io/safe-to-evict: “false” protects this pod, and the plan honours that. It may finish by itself.
   remedy: >-
     wait until the pod has finished, with a longer timeout if needed; otherwise
-    once eviction is safe, remove the annotation from this pod, or set spec.pods.protected: Ignore in the plan, which
-    evicts all protected pods on its nodes
+    once eviction is safe, remove the annotation from this pod, or
+    add a rule for it with allow: [Protected] to spec.pods.rules
   kind: Other
   case: 130
 
@@ -51,51 +49,50 @@
   when: the pod is protected for one hour after its creation
   message: >-
     The annotation karpenter.sh/do-not-disrupt: “1h” protects this pod until ‹2026-12-01T11:00:00Z›, and the plan
-    honours that (spec.pods.protected: Honor).
+    honours that.
   remedy: >-
-    once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or set
-    spec.pods.protected: Ignore in the plan, which evicts all protected pods on its nodes
+    once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or
+    add a rule for it with allow: [Protected] to spec.pods.rules
   kind: Wait
   case: 130
 
 - row: Unmanaged/NeverClears
   message: >-
-    This pod has no controller that would replace it, and the plan does not evict such pods (spec.pods.unmanaged:
-    Refuse).
+    This pod has no controller that would replace it, and the plan does not allow its loss.
   remedy: >-
-    delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan
+    delete the pod by hand, run it by a Deployment or another controller, or
+    add a rule for it with allow: [Unmanaged] to spec.pods.rules
   kind: Other
   case: 13
 
 - row: Unmanaged/MayClear
   when: with restartPolicy Never
   message: >-
-    This pod has no controller that would replace it, and the plan does not evict such pods (spec.pods.unmanaged:
-    Refuse). It may finish by itself.
+    This pod has no controller that would replace it, and the plan does not allow its loss. It may finish by itself.
   remedy: >-
     wait until the pod has finished, with a longer timeout if needed; otherwise
-    delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan
+    delete the pod by hand, run it by a Deployment or another controller, or
+    add a rule for it with allow: [Unmanaged] to spec.pods.rules
   kind: Other
   case: 130
 
 - row: LocalData/NeverClears
   message: >-
-    An eviction deletes the data in this pod's emptyDir volume scratch, and the plan does not allow that
-    (spec.pods.emptyDir: Refuse).
+    An eviction deletes the data in this pod's emptyDir volume scratch. The plan does not allow that.
   remedy: >-
-    if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan
+    if the pod may lose this data, add a rule for it with allow: [EmptyDir] to spec.pods.rules
   kind: EditPlan
   case: 13
 
 - row: LocalData/NeverClears/unmarked
   when: with IfMarkedSafe
   message: >-
-    An eviction deletes the data in this pod's emptyDir volume data, and no annotation marks that as safe
-    (spec.pods.emptyDir: IfMarkedSafe).
+    An eviction deletes the data in this pod's emptyDir volume data. The plan does not allow that.
   remedy: >-
-    if the pod may lose this data, list each such volume in its annotation
-    cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes, with commas between them
-  kind: Other
+    if the pod may lose this data, add a rule for it with allow: [EmptyDir] to spec.pods.rules,
+    or list each such volume in the pod's annotation cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes,
+    with commas between them
+  kind: EditPlan
   case: 326
   explain: otherwise
 
@@ -103,10 +100,10 @@
   when: data in a hostPath volume
   message: >-
     This pod keeps data on its node, in hostPath volume host (/usr/local/mysql/data), and its replacement can start on
-    another node, without that data. No rule in spec.pods.rules allows that.
+    another node, without that data. The plan does not allow that.
   remedy: >-
     tie the pod to its node with a nodeSelector for kubernetes.io/hostname, or move the data to a volume that other
-    nodes can use; if the pod may lose this data, add a rule for it with action: Evict at the top of spec.pods.rules
+    nodes can use; if the pod may lose this data, add a rule for it with allow: [NodeData] to spec.pods.rules
   kind: Other
   case: 540
   explain: otherwise
@@ -114,11 +111,10 @@
 - row: LocalData/MayClear
   when: a pod of a Job
   message: >-
-    An eviction deletes the data in this pod's emptyDir volume scratch, and the plan does not allow that
-    (spec.pods.emptyDir: Refuse). It may finish by itself.
+    An eviction deletes the data in this pod's emptyDir volume scratch. The plan does not allow that. It may finish by itself.
   remedy: >-
     wait until the pod has finished, with a longer timeout if needed; otherwise
-    if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan
+    if the pod may lose this data, add a rule for it with allow: [EmptyDir] to spec.pods.rules
   kind: EditPlan
   case: 130
 
@@ -147,10 +143,10 @@
   when: the pod asks cluster-autoscaler for the same
   message: >-
     The annotation cluster-autoscaler.kubernetes.io/safe-to-evict: “on-completion” asks to wait until this pod has
-    finished, and the plan honours that (spec.pods.protected: Honor).
+    finished, and the plan honours that.
   remedy: >-
-    nothing to change: wait until the pod has finished; to evict it now, remove the annotation from this pod, or set
-    spec.pods.protected: Ignore in the plan
+    nothing to change: wait until the pod has finished; to evict it now, remove the annotation from this pod, or
+    add a rule for it with allow: [Protected] to spec.pods.rules
   kind: Wait
   unit: only the text differs from the wait for a rule
 

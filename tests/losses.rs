@@ -18,11 +18,11 @@ fn the_last_worker_waits_unless_the_plan_accepts_pods_without_a_node() {
 #[test]
 fn each_database_on_a_host_path_blocks_its_node_until_a_rule_gives_it_up() {
     let command = "forecast --from workers-host-data.json --nodes n1";
-    let texts = ["2 pods cannot be evicted", "d/mysql-r-0", "(/usr/local/mysql/data)", "action: Evict"];
+    let texts = ["2 pods cannot be evicted", "d/mysql-r-0", "(/usr/local/mysql/data)", "allow: [NodeData]"];
     says(command, 3, &texts);
     says(&format!("{command} --delete-emptydir-data"), 3, &texts);
     let texts = ["2 workloads can start on another node, without the data"];
-    says(&format!("{command} --set pods.rules=[{{\"action\":\"Evict\"}}]"), 0, &texts);
+    says(&format!("{command} --set pods.rules=[{{\"allow\":[\"NodeData\"]}}]"), 0, &texts);
     says("forecast --from workers-host-data.json --nodes n2", 0, &["will be done"]);
 }
 
@@ -42,4 +42,52 @@ fn karpenter_adds_no_node_to_a_node_group_of_eks() {
     let texts = ["n3 - - - blocked", "pod acme/addon-", "matches no other node"];
     let printed = says("forecast --from fixed-group.json -f old-pool.yaml", 3, &texts);
     assert!(!printed.contains("the autoscaler"), "{printed}");
+}
+
+#[test]
+fn a_rule_for_the_order_gives_up_no_data() {
+    let texts = ["n1 - - - blocked", "# Deployment d/store: hostPath volume v (/srv/store)"];
+    says("forecast --from store.json -f order.yaml", 3, &texts);
+    says("forecast --from store.json --nodes n2", 0, &["will be done"]);
+}
+
+#[test]
+fn a_rule_frees_one_workload_with_an_empty_dir() {
+    let printed =
+        says("forecast --from scratch.json -f allow.yaml", 3, &["n1 - - - blocked", "d/proxy (/tmp)"]);
+    assert_eq!(printed.matches("- blocked").count(), 1, "{printed}");
+}
+
+#[test]
+fn the_printed_rule_frees_its_workload_and_no_other() {
+    let rule = "{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: d}}, podSelector: {matchLabels: {app: metrics}}, \
+                allow: [EmptyDir]}";
+    let listed = format!("# Deployment d/metrics: /prometheus - {rule}");
+    let printed = says("forecast --from scratch.json --nodes n1", 3, &[&listed]);
+    assert!(!printed.contains("emptyDir: Evict") && !printed.contains("proxy"), "{printed}");
+    let pasted = format!("--set pods.rules=[{}]", rule.replace(' ', "\t"));
+    says(&format!("forecast --from scratch.json --nodes n1 {pasted}"), 0, &["will be done"]);
+    says(&format!("forecast --from scratch.json --nodes n2 {pasted}"), 3, &["# Deployment d/proxy: /tmp"]);
+}
+
+#[test]
+fn an_upgrade_names_the_empty_dirs_that_it_deletes_and_still_succeeds() {
+    let printed =
+        says("forecast --from scratch.json", 0, &["would succeed", "emptyDir volumes of 2 workloads"]);
+    assert!(!printed.contains("/prometheus"), "{printed}");
+    says(
+        "forecast --from scratch.json --all",
+        0,
+        &["Deployment d/metrics would lose the data in its emptyDir volumes: /prometheus"],
+    );
+}
+
+#[test]
+fn an_autoscaler_does_not_count_for_a_pool_whose_nodes_all_leave() {
+    says(
+        "forecast --from retired-pool.json -f retired-pool.yaml",
+        3,
+        &["n2 - - - blocked", "might then find no node"],
+    );
+    says("forecast --from retired-pool.json --nodes n1 --then KeepCordoned", 0, &["will be done"]);
 }

@@ -62,9 +62,7 @@ fn no_manifest_of_the_manual_deletes_data() {
     let pages = pages();
     let blocks = pages.values().flat_map(|page| page.split("```").skip(1).step_by(2));
     for line in blocks.chain(values).flat_map(str::lines) {
-        let setting = line.split('#').next().unwrap();
-        let is_message = setting.contains("pods.emptyDir: Evict");
-        assert!(!setting.contains("emptyDir: Evict") || is_message, "{line}");
+        assert!(!line.contains("emptyDir: Evict"), "{line}");
     }
 }
 

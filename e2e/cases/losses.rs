@@ -2,15 +2,19 @@
 
 use anyhow::{Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, NodeReason, PlanPhase};
-use harness::{CaseEnv, Template, node_of};
-use serde_json::json;
+use harness::{CaseEnv, Check, Template, node_of};
+use serde_json::{Value, json};
 
 use super::case::{Case, alone, shared};
 use super::new_plans::answers;
 use super::support::{TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(540, keeps_pods_with_their_host_data), alone!(541, leaves_the_last_node_to_the_pods)]
+    vec![
+        shared!(540, keeps_pods_with_their_host_data),
+        alone!(541, leaves_the_last_node_to_the_pods),
+        shared!(542, one_paste_frees_the_workloads_of_today),
+    ]
 }
 
 /// A database on a `hostPath` volume blocks a plan, whatever `pods.emptyDir` says, until a rule gives it up. `drain` asks for its flag.
@@ -44,10 +48,55 @@ async fn keeps_pods_with_their_host_data(env: CaseEnv) -> Result<()> {
     ensure!(env.accepted()?.len() == 2, "evictions: {:#?}", env.evictions()?);
     env.node_becomes(a, false, &[]).await?;
 
-    let rule = json!({"podSelector": {"matchLabels": {"app": "mysql"}}, "action": "Evict"});
+    let rule = json!({"podSelector": {"matchLabels": {"app": "mysql"}}, "allow": ["NodeData"]});
     plan.change(json!({"pods": {"rules": [rule]}})).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(env.accepted()?.len() == 3, "evictions: {:#?}", env.evictions()?);
+    Ok(())
+}
+
+/// The rules that a preflight prints free the workloads with emptyDir volumes, also behind 497 rules of other tenants. A workload that
+/// comes later blocks its node.
+async fn one_paste_frees_the_workloads_of_today(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a", "b"], 110).await?;
+    let [a, b] = &nodes;
+    let spare = env.named("spare");
+    let deploy = async |app: &str, node: &str| {
+        env.namespace.deployment(app, 1, &Template::new().only_on(&[node, &spare]).empty_dir("data")).await?;
+        env.namespace.all_ready(app, 1).await
+    };
+    deploy("cache", a).await?;
+    deploy("proxy", b).await?;
+    let mut spec = over(&nodes, "15m", "Uncordon");
+    spec["preflightOnly"] = json!(true);
+    let plan = env.plan("plan", spec).await?;
+    let lines = |status: &DrainPlanStatus| {
+        let remedies = status.problems().iter().flat_map(|it| &it.message.remedies);
+        remedies.flat_map(|it| it.lines.clone()).collect::<Vec<_>>()
+    };
+    let printed = plan
+        .until("two rules", TIMEOUT, |status| match lines(status) {
+            all if all.len() == 4 => Check::Found(all.join("\n")),
+            all => Check::NotYet(format!("{all:?}")),
+        })
+        .await?;
+
+    deploy("metrics", b).await?;
+    env.nodes(["spare"], 110).await?;
+    let of_tenant = |number| {
+        let namespace = json!({"matchLabels": {"kubernetes.io/metadata.name": format!("tenant-{number}")}});
+        let labels = json!({"app.kubernetes.io/name": "server", "app.kubernetes.io/instance": "production"});
+        json!({"namespaceSelector": namespace, "podSelector": {"matchLabels": labels}, "allow": ["EmptyDir"]})
+    };
+    let rules: Vec<Value> =
+        (0..497).map(of_tenant).chain(serde_saphyr::from_str::<Vec<Value>>(&printed)?).collect();
+    plan.change(json!({"preflightOnly": false, "pods": {"rules": rules}})).await?;
+    plan.shows("one drained and one blocked node", TIMEOUT, |status| {
+        report(status, a).is_ok_and(|node| node.phase == NodePhase::Done)
+            && matches!(&lines(status)[..], [comment, _] if comment.contains("/metrics"))
+    })
+    .await?;
+    ensure!(env.accepted()?.len() == 1, "evictions: {:#?}", env.evictions()?);
     Ok(())
 }
 

@@ -58,7 +58,7 @@ async fn creates_a_plan_and_retries_its_failed_nodes(env: CaseEnv) -> Result<()>
     let remedy = &report(&status, &b)?.waiting[0].message;
     ensure!(
         remedy.ends_with(
-            "set spec.pods.emptyDir: Evict in the plan; once the node has failed, only a new plan or the next run takes it"
+            "allow: [EmptyDir] to spec.pods.rules; once the node has failed, only a new plan or the next run takes it"
         ),
         "{remedy}"
     );

@@ -149,12 +149,12 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
     let mistakes = json!({"pods": null, "nodes": {"when": [{"label": "drainplan.dev/reboot-requried"}]}, "windows": [{"schedule": opens, "duration": "8h"}]});
     let plan = env.plan("weekly", weekly_spec(&mistakes)?).await?;
     warns(&plan, &["NodesWouldBlock", "UnknownLabel"]).await?;
-    let listed = ["pods.emptyDir: Evict would delete", "/monitoring (config, data)"];
+    let listed = ["have emptyDir volumes", "/monitoring: config, data", "allow: [EmptyDir]}"];
     answers(&env, &format!("forecast {} --all", env.named("weekly")), 3, &listed).await?;
     let said = [
         "would fail at",
         "6 of 6 nodes would be blocked",
-        "emptyDir: Evict",
+        "allow: [EmptyDir]}",
         "nearest label is drainplan.dev/reboot-required",
     ];
     answers(&env, "status", 3, &said).await?;
@@ -224,9 +224,7 @@ async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Resul
             spec,
             &json!({"repeat": null, "exclusions": null, "afterDrain": {"kubeletVersion": null}}),
         );
-        if when.is_none() {
-            spec["pods"]["emptyDir"] = json!("Evict");
-        }
+        spec["pods"]["emptyDir"] = json!("Evict");
         // A cordoned node still counts for the topology spread of the shop, so one of its pods stays Pending.
         if !come_back {
             spec["pace"]["awaitCapacity"] = json!(false);

@@ -89,17 +89,15 @@ async fn a_pasted_retry_starts_one_that_waits(env: CaseEnv) -> Result<()> {
     let later = closed_window().to_string().replace(' ', "\\t");
     answers(
         &env,
-        &format!(
-            "retry {} --set pods.emptyDir=Evict --set windows={later} --set timeouts.node=5m",
-            plan.name
-        ),
+        &format!("retry {} --set windows={later} --set timeouts.node=5m", plan.name),
         0,
         &["--now"],
     )
     .await?;
     let retry = PlanRun::watch(env.client(), &format!("{}-retry", plan.name)).await?;
     retry.shows("the wait", TIMEOUT, |status| status.phase == Some(PlanPhase::Scheduled)).await?;
-    paste(&env, &plan, "--now --set pods.emptyDir=Evict").await?;
+    env.installation.testbed.kubectl(&["delete", "deployment", "cache", "--namespace", &env.name]).await?;
+    paste(&env, &plan, "--now").await?;
     retry.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
 }
 

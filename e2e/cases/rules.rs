@@ -89,7 +89,7 @@ async fn evicts_unbudgeted_pods_one_at_a_time(env: CaseEnv) -> Result<()> {
     Ok(())
 }
 
-/// A pod has `safe-to-evict: "false"`: the node is not touched, and the status names the field of the plan. With pods.protected Ignore it
+/// A pod has `safe-to-evict: "false"`: the node is not touched, and the status names the rule that would allow the eviction. With pods.protected Ignore it
 /// is evicted.
 async fn safe_to_evict_false_protects_a_pod(env: CaseEnv) -> Result<()> {
     const ASKS: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";

@@ -10,7 +10,7 @@
 {{- if not $spec.nodes }}
 {{- fail "reboot.plan.spec.nodes cannot be null, because each plan selects nodes: leave it out for the default" }}
 {{- end }}
-{{- /* The rule for Jobs follows those of the user, and takes at most half of timeouts.node. A plan may have 50 rules. */}}
+{{- /* The rule for Jobs follows those of the user, and takes at most half of timeouts.node. */}}
 {{- $timeout := dig "timeouts" "node" "15m" $spec | toString }}
 {{- $half := div (toDate "2006-01-02Z07" "1970-01-01Z" | dateModify $timeout | unixEpoch | atoi) 2 }}
 {{- if and (hasKey $spec "pods") (dig "awaitJobs" true $reboot.plan) (gt $half 0) }}
@@ -18,9 +18,10 @@
 {{- if lt $half 600 }}
 {{- $_ := set $forJobs "atMost" (printf "%ds" $half) }}
 {{- end }}
-{{- if lt (len $rules) 50 }}
-{{- $_ := set $spec.pods "rules" (append $rules $forJobs) }}
+{{- if ge (len $rules) 500 }}
+{{- fail "reboot.plan.spec.pods.rules: a plan may have 500 rules, and the chart adds one for Jobs: join some rules, or set reboot.plan.awaitJobs: false" }}
 {{- end }}
+{{- $_ := set $spec.pods "rules" (append $rules $forJobs) }}
 {{- end }}
 {{- if $spec.nodes.names }}
 {{- $_ := unset $spec.nodes "selector" }}

@@ -17,7 +17,7 @@ pub struct Unblock {
     /// never allow an eviction.
     #[arg(long, value_name = "DURATION")]
     pub timeout: Option<Timeout>,
-    /// Let a ReplicaSet delete a pod with an emptyDir or hostPath volume, where no eviction can succeed.
+    /// Also move pods with data in a hostPath volume, and let a ReplicaSet delete a pod with an emptyDir volume where no eviction can succeed.
     #[arg(long)]
     pub delete_emptydir_data: bool,
     /// List the workloads, and change nothing.

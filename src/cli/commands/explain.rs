@@ -6,7 +6,7 @@ use std::sync::Arc;
 use anyhow::Context as _;
 
 use crate::api::{
-    DrainPlan, DrainPlanStatus, Eviction, Outlook, PodPolicy, Problem, Reason, Unbudgeted, compose,
+    DrainPlan, DrainPlanStatus, Loss, Outlook, PodPolicy, Problem, Reason, Unbudgeted, compose,
 };
 use crate::cli::args::{Explain, Format, Global, Scope, Which};
 use crate::cli::read::plans::{self, Known};
@@ -19,7 +19,7 @@ use crate::cli::steps::try_evictions;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
 use crate::cluster::{BudgetKey, Cluster, DrainSign, Node, Pod, PodKey};
-use crate::explain::{Explainer, Judgement, Wait};
+use crate::explain::{Explainer, Judgement, PodLoss, Wait};
 use crate::memory::Memory;
 use crate::planner::{Claim, Settings, selects};
 
@@ -110,17 +110,12 @@ fn without_plan(cluster: &Cluster, explainer: &Explainer<'_>, pod: &Pod, knows_p
         Reason::AwaitingCompletion => cluster.job_that_fails_with(pod).is_some(),
         reason => matches!(reason, Reason::LocalData | Reason::Unmanaged),
     };
-    let Some(of_plan) = judgement.wait.as_ref().filter(|wait| is_by_flag(wait)) else { return judgement };
-    let setting = match of_plan.reason {
-        Reason::Unmanaged => "spec.pods.unmanaged: Evict",
-        _ if of_plan.is_for_own_data() => "a rule with action: Evict in spec.pods.rules",
-        _ => "spec.pods.emptyDir: Evict",
-    };
+    if !judgement.wait.as_ref().is_some_and(is_by_flag) {
+        return judgement;
+    }
     let command = PodPolicy { is_command: true, ..PodPolicy::default() };
-    let forced = explainer.judge(
-        pod,
-        &PodPolicy { unmanaged: Some(Eviction::Evict), empty_dir: Some(Eviction::Evict), ..command.clone() },
-    );
+    let with_flags = PodPolicy::allowing(&[Loss::EmptyDir, Loss::NodeData, Loss::Unmanaged]);
+    let forced = explainer.judge(pod, &PodPolicy { is_command: true, ..with_flags });
     let is_held = forced
         .wait
         .as_ref()
@@ -132,7 +127,8 @@ fn without_plan(cluster: &Cluster, explainer: &Explainer<'_>, pod: &Pod, knows_p
     if let Some(wait) =
         judgement.wait.as_mut().filter(|wait| matches!(wait.reason, Reason::LocalData | Reason::Unmanaged))
     {
-        wait.remedy = format!("{} (in a DrainPlan: {setting})", wait.remedy);
+        let losses: Vec<Loss> = judgement.refused.iter().map(PodLoss::kind).collect();
+        wait.remedy = format!("{} (in a DrainPlan: a rule with allow: {losses:?})", wait.remedy);
         if !knows_plans {
             wait.outlook = Outlook::MayClear;
             wait.message = compose!(

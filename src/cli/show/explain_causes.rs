@@ -73,7 +73,7 @@ fn problem(reason: Reason, pods: &[&PodReport]) -> Option<Problem> {
     };
     let will_clear = example.outlook == Some(Outlook::WillClear);
     if let Some(step) = example.step.clone().filter(|step| !will_clear || step.command.is_some()) {
-        message = message.with(remedies::for_pod(step, reason, namespace, &example.eviction.budgets, None));
+        message = message.with(remedies::for_pod(step, reason, namespace, &example.eviction.budgets));
     }
     let severity = if will_clear { ProblemSeverity::Info } else { ProblemSeverity::Error };
     let outlook = example.outlook.map_or_default(|outlook| format!(", {outlook:?}"));

@@ -14,9 +14,6 @@ pub fn in_one_line(plan: &DrainPlan, problems: Vec<Problem>) -> Vec<Problem> {
         problems.into_iter().partition(|it| it.is_impact() && !it.objects.is_empty());
     let is_usual = |kind| plan.status.as_ref().is_some_and(|status| is_usual_impact(status, kind));
     impact.retain(|it| !it.impact_kind().is_some_and(is_usual));
-    // Such a plan deletes nothing, and its blocked nodes are a problem of their own.
-    let keeps_data = plan.spec.pod_policy().keeps_empty_dirs();
-    impact.retain(|it| !(keeps_data && it.has(ImpactKind::DataDeleted)));
     let Some(worst) = impact.first() else { return others };
     let kinds: Vec<String> = impact.chunk_by(|a, b| a.reason == b.reason).filter_map(phrase).collect();
     let text = match kinds.as_slice() {

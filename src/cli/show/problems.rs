@@ -3,7 +3,7 @@
 use console::Style;
 
 use crate::api::words::capitalized;
-use crate::api::{Message, Problem, ProblemSeverity, Remedy, Wording};
+use crate::api::{Message, Problem, ProblemSeverity, Remedy, Wording, visible_line};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::table::lines_of;
 
@@ -69,7 +69,7 @@ impl Pen<'_> {
             .collect()
     }
 
-    /// Returns a step. Its command has a line of its own, so that it can be pasted.
+    /// Returns a step. Its command and its YAML are not wrapped, so that they can be pasted.
     pub fn remedy(&self, remedy: &Remedy) -> Vec<String> {
         let command = remedy.command.as_ref().and_then(|command| command.line(&self.layout.flags));
         if remedy.text.is_empty()
@@ -77,8 +77,10 @@ impl Pen<'_> {
         {
             return vec![format!("{}{command}", self.layout.paint(&Style::new(), "  → "))];
         }
-        let text = capitalized(&self.wording.words(&remedy.text)) + if command.is_some() { ":" } else { "" };
+        let goes_on = command.is_some() || !remedy.lines.is_empty();
+        let text = capitalized(&self.wording.words(&remedy.text)) + if goes_on { ":" } else { "" };
         let mut lines = self.prose("  → ", &Style::new(), &text, usize::MAX);
+        lines.extend(remedy.lines.iter().map(|line| format!("    {}", visible_line(line))));
         lines.extend(command.map(|command| format!("    {command}")));
         lines
     }
@@ -121,7 +123,7 @@ impl Pen<'_> {
     /// Returns all of an impact that the plugin has computed, with each object that suffers.
     pub fn with_all_objects(&self, impact: &[Problem]) -> String {
         let mut impact = impact.to_vec();
-        for problem in &mut impact {
+        for problem in impact.iter_mut().filter(|problem| !problem.objects.is_empty()) {
             let remedies = std::mem::take(&mut problem.message.remedies);
             problem.message = remedies.into_iter().fold(problem.objects.join(", ").into(), Message::with);
         }

@@ -15,6 +15,7 @@ use super::facts::moves::Need;
 use super::facts::{stateful_sets, unready};
 use super::findings::{self, BudgetProblem};
 use super::judgement::{Explanation, Judgement, Thresholds, Treatment, Wait};
+use super::losses::{self, PodLoss};
 use super::rules::case::Case;
 use super::snapshot::Snapshot;
 use super::{messages, missing_pods, node_waits, remarks, rules};
@@ -141,22 +142,37 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn treatment(&self, pod: &Pod, policy: &PodPolicy) -> Treatment {
         let (action, _) = rules::action(self.snapshot, pod, policy);
-        rules::treatment(self.snapshot.cluster, pod, policy, action, self.snapshot.clock)
+        rules::treatment(self.snapshot, pod, policy, action).0
+    }
+
+    /// Returns what a pod loses in a drain with this policy, whether that is allowed or not. The wait of a rule may end in an eviction.
+    #[must_use]
+    pub fn losses(&self, pod: &Pod, policy: &PodPolicy) -> Vec<PodLoss> {
+        let (action, _) = rules::action(self.snapshot, pod, policy);
+        let is_evicted_later = rules::completion_limit(self.snapshot.cluster, pod, policy).is_some();
+        rules::losses_by(self.snapshot, pod, policy, if is_evicted_later { PodAction::Evict } else { action })
+    }
+
+    /// Returns those of its losses that the policy does not allow.
+    #[must_use]
+    pub fn refused_losses(&self, pod: &Pod, policy: &PodPolicy) -> Vec<PodLoss> {
+        losses::refused(self.snapshot.cluster, pod, policy, self.losses(pod, policy))
     }
 
     fn judge_now(&self, pod: &Pod, policy: &PodPolicy) -> Judgement {
-        let Snapshot { cluster, memory, clock, .. } = self.snapshot;
+        let Snapshot { cluster, memory, .. } = self.snapshot;
         let verdict = if policy.deletes_pods {
             Verdict { code: 201, cause: Cause::NoBudget, budgets: Vec::new() }
         } else {
             budget::verdict(cluster, pod)
         };
         let (action, order) = rules::action(self.snapshot, pod, policy);
-        let treatment = rules::treatment(cluster, pod, policy, action, clock);
+        let (treatment, refused) = rules::treatment(self.snapshot, pod, policy, action);
         let budgets: Vec<&Pdb> = cluster.budgets_of(pod).map(AsRef::as_ref).collect();
         let spends = if verdict.cause.depends_on_disruptions_allowed() { budgets.as_slice() } else { &[] };
         let mut judgement = Judgement {
             treatment,
+            refused,
             wait: None,
             spends: spends.iter().map(|budget| budget.key()).collect(),
             order,
@@ -196,6 +212,7 @@ impl<'a> Explainer<'a> {
             policy,
             action,
             treatment,
+            refused: &judgement.refused,
             verdict: &judgement.verdict,
             refusal,
             blocked_by: blocked_by.map(|budget| self.details(budget)),
@@ -364,6 +381,12 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn behind_replacement(&self, pod: &Pod, replacement: &Pod) -> Wait {
         node_waits::awaits_replacement(self.snapshot.cluster, pod, replacement, self.is_starting(replacement))
+    }
+
+    /// Explains a pod without a budget that waits for a pod of its workload on another node.
+    #[must_use]
+    pub fn behind_sibling(&self, pod: &Pod, sibling: &Pod) -> Wait {
+        node_waits::awaits_sibling(self.snapshot.cluster, pod, sibling)
     }
 
     /// Explains a pod that waits until the replacements of a budget have found room.

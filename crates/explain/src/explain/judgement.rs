@@ -4,6 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::losses::PodLoss;
 use crate::api::{Command, Message, Outlook, Reason, Remedy, RemedyKind};
 use crate::budget::Verdict;
 use crate::cluster::{BudgetKey, OwnerRef, Text};
@@ -37,7 +38,7 @@ pub enum Treatment {
     Evict,
     /// The pod stays, and the node counts as drained all the same: DaemonSet, mirror and finished pods.
     Ignore,
-    /// The plan does not allow the pod's eviction.
+    /// The plan does not allow the pod's eviction, or its end with a node that is deleted.
     Refuse,
 }
 
@@ -114,18 +115,12 @@ impl Wait {
         self.reason == Reason::AwaitingReplacement && self.outlook != Outlook::WillClear
     }
 
-    /// Whether the pod stays for data about which somebody has to decide for this workload. One field frees all other such pods.
-    #[must_use]
-    pub fn is_for_own_data(&self) -> bool {
-        self.reason == Reason::LocalData && self.remedy_kind != RemedyKind::EditPlan && self.offers_plan_edit
-    }
-
     pub(super) fn new(
         reason: Reason,
         budgets: Vec<Text>,
         Explanation { outlook, message, remedy }: Explanation,
     ) -> Self {
-        let Remedy { text: remedy, command, kind: remedy_kind, offers_plan_edit } = remedy;
+        let Remedy { text: remedy, command, kind: remedy_kind, offers_plan_edit, .. } = remedy;
         Self { reason, outlook, budgets, message, remedy, command, remedy_kind, offers_plan_edit }
     }
 
@@ -135,6 +130,7 @@ impl Wait {
         Remedy {
             text: self.remedy.clone(),
             command: self.command.clone(),
+            lines: Vec::new(),
             kind: self.remedy_kind,
             offers_plan_edit: self.offers_plan_edit,
         }
@@ -145,6 +141,8 @@ impl Wait {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Judgement {
     pub treatment: Treatment,
+    /// What the pod would lose, although nobody has allowed it. The drain then refuses the pod.
+    pub refused: Vec<PodLoss>,
     /// The answer that the server is expected to give to an eviction, whatever the treatment.
     pub verdict: Verdict,
     /// What the status reports as the reason why the pod is still there. [`Self::holds_pod`] says whether it prevents an eviction.

@@ -9,6 +9,7 @@ mod explainer;
 mod facts;
 mod findings;
 mod judgement;
+pub mod losses;
 mod messages;
 mod missing_pods;
 mod moves;
@@ -17,6 +18,7 @@ mod remarks;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod rows;
 mod rules;
+mod selection;
 mod snapshot;
 #[cfg(test)]
 mod tests;
@@ -24,15 +26,15 @@ mod tests;
 pub use cache::{Cache, Revision};
 pub use clock::Clock;
 pub use explainer::{Explainer, FollowUp};
-pub use facts::local_data::data_left_behind;
 pub use facts::moves::{Need, Owners};
 pub use facts::refusals::{is_denied, reason_of_answer};
 pub use facts::storage::{is_local_storage, may_be_storage};
 pub use findings::BudgetProblem;
 pub use judgement::{Judgement, Thresholds, Treatment, Wait};
+pub use losses::PodLoss;
 pub use moves::{UNBLOCK, policy_of_helper};
 pub use node_waits::Earlier;
-pub use rules::{completion_limit, has_operator_rule, kept_data};
+pub use rules::{completion_limit, has_operator_rule};
 
 /// What no object of a cluster shows before a drain. Each answer that says "fine" names it.
 pub const NOT_FORESEEN: &str = "whether admission allows the evictions, evicted pods end, and their replacements are created and become Ready";

@@ -3,19 +3,19 @@
 use super::explainer::Explainer;
 use super::facts::moves::{self, Need, Owners};
 use super::judgement::{Treatment, Wait};
-use crate::api::{Eviction, PodPolicy, Reason, Surge};
+use crate::api::{Loss, NodeFate, PodPolicy, Reason, Surge};
 use crate::budget;
 use crate::cluster::{Pdb, Pod, PodPhase};
 
-/// Returns the rules for the pods on a node that somebody else drains. That drainer decides about local data.
+/// Returns the rules for the pods on a node that somebody else drains, and may delete. That drainer decides about emptyDir volumes, but
+/// knows nothing about other data.
 #[must_use]
 pub fn policy_of_helper() -> PodPolicy {
     PodPolicy {
-        unmanaged: Some(Eviction::Evict),
-        empty_dir: Some(Eviction::Evict),
         surge: Some(Surge::WhenBlocked),
         is_command: true,
-        ..PodPolicy::default()
+        node_fate: NodeFate::Deleted,
+        ..PodPolicy::allowing(&[Loss::EmptyDir, Loss::Unmanaged])
     }
 }
 

@@ -333,3 +333,19 @@ pub fn awaits_replacement(cluster: &Cluster, pod: &Pod, replacement: &Pod, is_st
     );
     wait(cluster, pod, (Reason::AwaitingReplacement, outlook), messages::shorten(message), remedy)
 }
+
+/// A command takes the pods of a workload without a budget from one node at a time.
+pub fn awaits_sibling(cluster: &Cluster, pod: &Pod, sibling: &Pod) -> Wait {
+    let workload = pod.owner.as_ref().map_or_default(|owner| owners::top_name(cluster, owner));
+    let awaited = if sibling.ready || sibling.terminating() {
+        format!("has left node {}", sibling.node.as_deref().unwrap_or_default())
+    } else {
+        "is Ready, because no other pod would be".to_owned()
+    };
+    let message = format!(
+        "No PDB limits the drain of {workload}, so it loses the pods of one node at a time. This pod waits until {} {awaited}.",
+        messages::pod(sibling)
+    );
+    let remedy = Remedy::wait("nothing to change: wait for that pod");
+    wait(cluster, pod, (Reason::AwaitingReplacement, Outlook::WillClear), message, remedy)
+}

@@ -1,6 +1,7 @@
 //! A sentence about a pod that does not wait: why it would be evicted, or is left alone.
 
 use super::judgement::{Judgement, Treatment};
+use super::losses::has_controller;
 use super::messages;
 use super::rules::{DRAIN_LABEL, is_of_custom_daemon_set};
 use crate::budget::Cause;
@@ -14,7 +15,8 @@ pub fn remark(cluster: &Cluster, pod: &Pod, judgement: &Judgement) -> String {
     let job = cluster
         .job_that_fails_with(pod)
         .map(|job| format!(" Job {} then fails, and is not tried again.", job.name));
-    let lone = if pod.owner.is_none() && !pod.finished() { " Nothing creates it again." } else { "" };
+    let lone =
+        if !has_controller(cluster, pod) && !pod.finished() { " Nothing creates it again." } else { "" };
     would_be_evicted(cluster, pod, judgement) + lone + &job.unwrap_or_default()
 }
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::after;
-use crate::cluster::{Cluster, Pod, Text};
+use crate::cluster::{Pod, Text};
 
 /// For how long after its grace period a pod is kept.
 const KEPT: SignedDuration = SignedDuration::from_mins(1);
@@ -17,9 +17,9 @@ const KEPT: SignedDuration = SignedDuration::from_mins(1);
 pub struct Departed(BTreeMap<Text, BTreeMap<Text, Arc<Pod>>>);
 
 impl Departed {
-    pub(super) fn add(&mut self, cluster: &Cluster, pod: Arc<Pod>) {
+    pub(super) fn add(&mut self, pod: Arc<Pod>) {
         if let (Some(node), Some(owner)) = (&pod.node, &pod.owner)
-            && cluster.workload(&owner.uid).is_some()
+            && !pod.finished_by_itself()
         {
             self.0.entry(node.clone()).or_default().insert(owner.uid.clone(), pod);
         }

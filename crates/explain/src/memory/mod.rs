@@ -101,7 +101,7 @@ impl Memory {
                 News::PodLeaving { uid } => self.evictions.pod_gone(&uid),
                 News::PodDeleted(pod) => {
                     self.evictions.pod_gone(&pod.uid);
-                    self.departed.add(cluster, pod);
+                    self.departed.add(pod);
                 }
                 News::PodBound { node } => self.evictions.pod_bound(&node),
                 News::PodReady { namespace } => self.evictions.pod_ready(&namespace),

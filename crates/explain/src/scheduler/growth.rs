@@ -32,20 +32,25 @@ pub fn new_nodes_for<'a>(
 /// Whether an autoscaler may add a node on which a pod fits.
 #[must_use]
 pub fn may_get_new_node(cluster: &Cluster, pod: &Pod) -> bool {
-    fits_new_node(cluster, pod, |_| true)
+    fits_new_node(cluster, pod, |_, _| true)
 }
 
-/// Whether that autoscaler is known to exist. A pool of GKE or AKS may have a fixed size, so nothing that lasts may rest on its growth.
+/// Whether a known autoscaler would add such a node: one of a NodePool of Karpenter, or one like a node that `stays` in service.
+///
+/// A pool of GKE or AKS may have a fixed size, and a pool whose nodes all leave may be on its way out. Nothing that lasts may rest on these.
 #[must_use]
-pub fn gets_new_node(cluster: &Cluster, pod: &Pod) -> bool {
-    fits_new_node(cluster, pod, |new| cluster.has_autoscaler_for(new))
+pub fn gets_new_node(cluster: &Cluster, pod: &Pod, stays: impl Fn(&Node) -> bool) -> bool {
+    fits_new_node(cluster, pod, |new, model| match new.labels.get(NODE_POOL) {
+        Some(name) => cluster.intermediaries().node_pools.get(name).is_none_or(|pool| !pool.is_static),
+        None => cluster.has_autoscaler_for(new) && stays(model),
+    })
 }
 
-/// Karpenter chooses a machine that is large enough.
-fn fits_new_node(cluster: &Cluster, pod: &Pod, counts: impl Fn(&Node) -> bool) -> bool {
+/// `counts` gets a new node, and the node that it is like. Karpenter chooses a machine that is large enough.
+fn fits_new_node(cluster: &Cluster, pod: &Pod, counts: impl Fn(&Node, &Node) -> bool) -> bool {
     let name = Text::from("new node");
     new_nodes_for(cluster, pod, &name).any(|(new, model)| {
-        counts(&new) && (new.is_of_karpenter() || has_room_when_empty(cluster, pod, model))
+        counts(&new, model) && (new.is_of_karpenter() || has_room_when_empty(cluster, pod, model))
     })
 }
 

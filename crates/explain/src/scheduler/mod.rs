@@ -34,7 +34,7 @@ mod vacancies;
 pub use attach_limits::{AttachLimits, VolumeCounts};
 pub use extra_room::ExtraRoom;
 pub use fit::{Fit, Misfit, Preemption};
-pub use growth::{may_get_new_node, new_nodes_for};
+pub use growth::{gets_new_node, may_get_new_node, new_nodes_for};
 pub use load::{Load, Rank};
 pub use neighbours::{Moves, Scene};
 pub use reach::{Reach, is_local_to, is_tied_to};

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use foldhash::{HashMap, HashSet};
 
 use super::fit::{Fit, Misfit};
-use super::growth::gets_new_node;
 use super::load::{Load, Rank};
 use super::neighbours::{Moves, Scene};
 use super::reach::{ANYWHERE, Reach};
@@ -118,12 +117,17 @@ impl<'a> Vacancies<'a> {
         self.search(node, pods, in_any_order, |this, pod, had_room| had_room || this.fits_later(pod))
     }
 
-    /// Returns a pod that might have no node if `pods` left this one for good, and for which no known autoscaler adds one.
-    pub fn stranded(&mut self, node: &Node, pods: &[Arc<Pod>]) -> Option<Shortage> {
+    /// Returns a pod that might have no node if `pods` left this one for good, and that `gets_new_node` does not expect one for.
+    pub fn stranded(
+        &mut self,
+        node: &Node,
+        pods: &[Arc<Pod>],
+        gets_new_node: impl Fn(&Pod) -> bool,
+    ) -> Option<Shortage> {
         self.search(node, pods, true, |this, pod, _| {
             !pod.tolerates_cordon()
                 && (is_certain(this.cluster, pod) || !this.may_fit(pod))
-                && !gets_new_node(this.cluster, pod)
+                && !gets_new_node(pod)
         })
     }
 
@@ -144,7 +148,7 @@ impl<'a> Vacancies<'a> {
         node: &Node,
         pods: &[Arc<Pod>],
         in_any_order: bool,
-        counts: fn(&Self, &Pod, bool) -> bool,
+        counts: impl Fn(&Self, &Pod, bool) -> bool,
     ) -> Option<Shortage> {
         let lifted = self.close(node, pods);
         let arriving = self.smallest_first(pods.iter().chain(lifted.iter().map(|(pod, _)| pod)));

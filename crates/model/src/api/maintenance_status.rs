@@ -103,6 +103,10 @@ pub struct MaintenanceStatus {
         skip_serializing_if = "Option::is_none"
     )]
     pub last_boot_id: Option<String>,
+    /// Internal: the UIDs of the workloads on a node that has started only because an autoscaler is expected to add a node. Each has the
+    /// number of its pods that had a node then. The drain ends only when as many have one again.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub awaited_pods: BTreeMap<String, i32>,
     /// Internal: whether spec.suspend holds back the drain or the maintenance.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paused: bool,

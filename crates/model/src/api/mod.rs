@@ -30,6 +30,7 @@ mod node_counts;
 mod node_life;
 mod node_names;
 mod pace;
+mod pod_rules;
 mod pods;
 mod predictions;
 mod problem;
@@ -77,9 +78,9 @@ pub use node_counts::NodeCounts;
 pub use node_life::{NodePhase, NodeStage, WaitingFor};
 pub use node_names::{NodeNames, except};
 pub use pace::{Canary, NodeOrder, Pace};
+pub use pod_rules::{Loss, PodAction, PodRequirement, PodRule, PodSelector};
 pub use pods::{
-    CountsOn, DaemonSetBudgets, Eviction, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector,
-    Protected, Surge, Unbudgeted, WhenBlocked,
+    CountsOn, DaemonSetBudgets, Eviction, NodeFate, PodPolicy, Protected, Surge, Unbudgeted, WhenBlocked,
 };
 pub use predictions::Predictions;
 pub(crate) use problem::shared_domain;

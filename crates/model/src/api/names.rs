@@ -21,6 +21,8 @@ pub const TEMPLATE_HASH: &str = "pod-template-hash";
 pub const MOVE: &str = "drainplan.dev/move";
 /// Label of Kubernetes on the pods of a Job.
 pub const JOB_NAME: &str = "batch.kubernetes.io/job-name";
+/// The label in which each namespace has its name.
+pub const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 /// Label of Cluster API that says how a drain treats a pod.
 pub const DRAIN: &str = "cluster.x-k8s.io/drain";
 /// Annotation on a Node: The claim, as `PLAN/UID/RUN/SINCE`, reserves the node for one plan. The claim of a command also has `/EXPIRES`.

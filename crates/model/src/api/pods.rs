@@ -1,30 +1,29 @@
 //! `spec.pods`: which pods may be evicted, in which order, and how.
 #![allow(dead_code, reason = "KubeSchema copies the structs, and nobody reads the skipped field of the copy")]
 
-use std::collections::BTreeMap;
-
 use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{DrainPlanSpec, PlanDuration, RequirementOperator, name_rules, names};
+use super::{DrainPlanSpec, Loss, PlanDuration, PodRule};
 
 /// Which pods may be evicted, and how.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[allow(clippy::struct_excessive_bools, reason = "any of them can be true together")]
 pub struct PodPolicy {
-    /// Whether to evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. Default: Refuse.
+    /// Whether to evict all pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. To allow that only for
+    /// some pods, use rules[].allow. Default: Refuse.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<UnmanagedEviction>")]
     pub unmanaged: Option<Eviction>,
-    /// Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. The field does not apply to
-    /// hostPath volumes. See docs/reference/blocked-pods.md#data-on-the-node. Default: Refuse.
+    /// Whether to evict all pods with emptyDir volumes, including those of future workloads. An eviction deletes the data in these
+    /// volumes. To allow that only for some pods, use rules[].allow. See docs/reference/blocked-pods.md#data-on-the-node. Default: Refuse.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub empty_dir: Option<Eviction>,
     /// Whether to honor the annotations that ask not to evict a pod: karpenter.sh/do-not-disrupt and
-    /// cluster-autoscaler.kubernetes.io/safe-to-evict=false. The field also applies to pods with eviction responders. Default:
-    /// Honor.
+    /// cluster-autoscaler.kubernetes.io/safe-to-evict=false. The field also applies to pods with eviction responders. To
+    /// evict only some of these pods, use rules[].allow. Default: Honor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub protected: Option<Protected>,
     /// Whether to honor PodDisruptionBudgets (PDBs) that select DaemonSet pods. The plan does not evict DaemonSet pods, but a
@@ -48,14 +47,16 @@ pub struct PodPolicy {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unbudgeted: Option<Unbudgeted>,
     /// How long the plan waits at most for a replacement pod to be Ready before it evicts the next pod of the workload. This field
-    /// applies only with unbudgeted: OneAtATime. The last Ready pod of a workload stays longer while a replacement has failed. See
-    /// docs/reference/blocked-pods.md#the-last-ready-pod. Default: 2m.
+    /// applies only with unbudgeted: OneAtATime. The last Ready pod of a workload stays longer while a replacement has failed. Unless
+    /// you set this field, that pod also stays while a replacement is slow. See docs/reference/blocked-pods.md#the-last-ready-pod.
+    /// Default: 2m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unbudgeted_wait: Option<PlanDuration>,
-    /// Rules that evict, skip or wait for certain pods. The first rule that matches a pod applies. If no rule matches, the plan
-    /// follows the pod's label cluster.x-k8s.io/drain, if the label has the value skip or wait-completed.
+    /// Rules that evict, skip or wait for certain pods, or allow a loss for them. A pod gets the action of the first matching rule that
+    /// has one, and the order of the first matching rule that has one. Without an action, the plan follows the pod's label
+    /// cluster.x-k8s.io/drain, if the label has the value skip or wait-completed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schemars(length(max = 50))]
+    #[schemars(length(max = PodPolicy::MAX_RULES))]
     pub rules: Vec<PodRule>,
     /// Whether this is the policy of `kubectl drainplan drain`. It also evicts finished pods, as `kubectl drain` does, and messages
     /// name its flags.
@@ -67,11 +68,21 @@ pub struct PodPolicy {
     /// `drain --skip-wait-for-delete-timeout`: a pod is no longer awaited so many seconds after it should have been gone.
     #[serde(skip)]
     pub skip_terminating_after: Option<u32>,
-    /// The plan's nodes are deleted after their drain, with their disks.
     #[serde(skip)]
-    pub deletes_nodes: bool,
+    pub node_fate: NodeFate,
     #[serde(skip)]
     pub counts_on: CountsOn,
+}
+
+/// What becomes of a node after its drain.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum NodeFate {
+    /// The node takes pods again. The user of `drain` decides that later, and is expected to uncordon it.
+    #[default]
+    Returns,
+    StaysCordoned,
+    /// The node is deleted, with its disks and the pods that are still there.
+    Deleted,
 }
 
 /// The cordoned nodes on which a plan counts for a replacement that fits no other node.
@@ -162,121 +173,21 @@ pub enum Unbudgeted {
     OneAtATime,
 }
 
-/// What to do with the pods that match.
-#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[x_kube(validation = Rule::new("!has(self.atMost) || self.action == 'AwaitCompletion'")
-    .message("atMost limits the wait for a pod to finish: set action: AwaitCompletion"))]
-pub struct PodRule {
-    /// The rule applies to pods in namespaces with these labels. Default: all namespaces.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub namespace_selector: Option<PodSelector>,
-    /// The rule applies to pods with these labels. Default: all pods.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub pod_selector: Option<PodSelector>,
-    /// What to do with the pods that match the rule.
-    pub action: PodAction,
-    /// The order of evictions on a node. For example, pods with order 10 are evicted when the pods with order 0 are gone.
-    /// Default: 0.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schemars(range(min = -1000, max = 1000))]
-    pub order: Option<i32>,
-    /// How long the action AwaitCompletion waits, counted from when the plan starts the node. Then the plan evicts the pods, as
-    /// their PodDisruptionBudgets allow. The value must be shorter than timeouts.node. No default.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub at_most: Option<PlanDuration>,
-}
-
-/// What to do with pods that match a rule.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum PodAction {
-    /// Evict these pods, even if they lose the data in a hostPath volume or on a node that is deleted, or if their Job then fails.
-    #[default]
-    Evict,
-    /// Leave these pods on the node. The node counts as empty although they still run.
-    Skip,
-    /// Wait until these pods have finished, instead of evicting them.
-    AwaitCompletion,
-    /// Cordon the node, and wait until the operator of these pods has moved them. timeouts.operator limits the wait. This action
-    /// applies only if the PodDisruptionBudget of the pods never allows an eviction. Otherwise the plan evicts the pods.
-    AwaitOperator,
-}
-
-impl PodRule {
-    /// Returns how long the rule waits for its pods to finish, if it has a limit.
-    #[must_use]
-    pub fn completion_limit(&self) -> Option<&PlanDuration> {
-        if self.action == PodAction::AwaitCompletion { self.at_most.as_ref() } else { None }
-    }
-
-    /// Whether the user has written `Evict`. A rule whose wait is over evicts too, but still has its `atMost`.
-    #[must_use]
-    pub fn accepts_losses(&self) -> bool {
-        self.action == PodAction::Evict && self.at_most.is_none()
-    }
-
-    /// Whether it is the rule for running Jobs that the chart and the samples have, with any `atMost`.
-    #[must_use]
-    pub fn is_for_jobs(&self) -> bool {
-        let Some(PodSelector { match_labels, match_expressions }) = &self.pod_selector else { return false };
-        let selected = match_expressions.iter().map(|it| (it.key.as_str(), it.operator));
-        let jobs = [
-            (names::JOB_NAME, RequirementOperator::Exists),
-            (names::DRAIN, RequirementOperator::DoesNotExist),
-        ];
-        selected.eq(jobs)
-            && match_labels.is_empty()
-            && self.namespace_selector.is_none()
-            && self.order == Some(-1)
-            && self.at_most.is_some()
-    }
-}
-
-/// A label selector; an empty one matches everything.
-#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct PodSelector {
-    /// Labels and values that must all match.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    #[schemars(extend("maxProperties" = 8), transform = name_rules::labels)]
-    pub match_labels: BTreeMap<String, String>,
-    /// Requirements that must all match.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schemars(length(max = 8))]
-    pub match_expressions: Vec<PodRequirement>,
-}
-
-/// One requirement of a label selector.
-#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[x_kube(validation = Rule::new("self.operator in ['Exists', 'DoesNotExist'] || (has(self.values) && size(self.values) > 0)")
-    .message("operators In and NotIn need values"))]
-#[x_kube(validation = Rule::new("self.operator in ['In', 'NotIn'] || !has(self.values) || size(self.values) == 0")
-    .message("operators Exists and DoesNotExist take no values"))]
-pub struct PodRequirement {
-    /// Key of the label.
-    #[schemars(length(min = 1, max = 317), transform = name_rules::label_key)]
-    pub key: String,
-    /// How the label is compared with the values.
-    pub operator: RequirementOperator,
-    /// Values to compare the label with. Leave this field out with Exists and DoesNotExist.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schemars(length(max = 16), inner(length(max = 63)), transform = name_rules::label_values)]
-    pub values: Vec<String>,
-}
-
 impl DrainPlanSpec {
     /// Returns `spec.pods`, or its defaults.
     #[must_use]
     pub fn pod_policy(&self) -> PodPolicy {
         let mut policy = self.pods.clone().unwrap_or_default();
         if !self.method().evicts {
-            // Karpenter evicts these pods, so they block no node.
-            policy.unmanaged = Some(Eviction::Evict);
-            policy.empty_dir = Some(Eviction::Evict);
             policy.unbudgeted = Some(Unbudgeted::AllAtOnce);
         }
-        policy.deletes_nodes = self.expects_new_nodes();
+        policy.node_fate = if self.expects_new_nodes() {
+            NodeFate::Deleted
+        } else if self.nodes_return() || policy.is_command {
+            NodeFate::Returns
+        } else {
+            NodeFate::StaysCordoned
+        };
         policy.counts_on = if self.may_strand_pods() || self.nodes.watches_faults() {
             CountsOn::All
         } else if self.nodes_return() {
@@ -289,28 +200,13 @@ impl DrainPlanSpec {
 }
 
 impl PodPolicy {
-    /// Whether pods without a controller are evicted.
-    #[must_use]
-    pub fn evicts_unmanaged(&self) -> bool {
-        self.unmanaged == Some(Eviction::Evict)
-    }
+    /// The most rules that a plan has.
+    pub const MAX_RULES: usize = 500;
 
-    /// Returns whether pods with emptyDir volumes are evicted.
+    /// Returns the policy that allows these losses for all pods, and has the defaults otherwise.
     #[must_use]
-    pub fn empty_dir(&self) -> Eviction {
-        self.empty_dir.unwrap_or_default()
-    }
-
-    /// Whether no emptyDir volume may be deleted, not even one that is marked as safe.
-    #[must_use]
-    pub fn keeps_empty_dirs(&self) -> bool {
-        self.empty_dir() == Eviction::Refuse
-    }
-
-    /// Whether an annotation can keep a pod from being evicted.
-    #[must_use]
-    pub fn honors_protection(&self) -> bool {
-        self.protected != Some(Protected::Ignore)
+    pub fn allowing(losses: &[Loss]) -> Self {
+        Self { rules: vec![PodRule { allow: losses.to_vec(), ..PodRule::default() }], ..Self::default() }
     }
 
     /// Whether budgets over DaemonSet pods limit the nodes in maintenance.

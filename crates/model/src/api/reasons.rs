@@ -510,7 +510,7 @@ reasons! {
         PodsPreempted,
         /// A StatefulSet does not create its evicted pods again, because an earlier pod is not Ready.
         PodsNotRecreated,
-        /// A rule evicts a pod with data in a `hostPath` or local volume, and its replacement does not get that data.
+        /// A pod has data in a `hostPath` or local volume, and its replacement does not get that data.
         DataLeftBehind,
         /// The data in the emptyDir volumes of a pod is deleted.
         DataDeleted,

@@ -17,6 +17,9 @@ pub struct Remedy {
     /// A command that does it, as a list of arguments. It has no flags that select the cluster.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<Command>,
+    /// Lines of YAML to paste into the place that the text names.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lines: Vec<String>,
     /// The kind of action that the text suggests first.
     pub kind: RemedyKind,
     /// Whether a change of the plan is among the ways that the text offers.
@@ -27,7 +30,8 @@ pub struct Remedy {
 impl Remedy {
     #[doc(hidden)]
     pub fn new(kind: RemedyKind, text: impl Into<String>) -> Self {
-        Self { text: text.into(), command: None, kind, offers_plan_edit: kind == RemedyKind::EditPlan }
+        let offers_plan_edit = kind == RemedyKind::EditPlan;
+        Self { text: text.into(), command: None, lines: Vec::new(), kind, offers_plan_edit }
     }
 
     #[doc(hidden)]
@@ -79,7 +83,7 @@ impl Remedy {
 
     /// Estimates the bytes of the remedy as JSON.
     pub(super) fn size(&self) -> usize {
-        let words = self.command.iter().flat_map(Command::words);
+        let words = self.command.iter().flat_map(Command::words).chain(&self.lines);
         80 + self.text.len() + words.map(|word| word.len() + 3).sum::<usize>()
     }
 }

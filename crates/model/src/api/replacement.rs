@@ -1,6 +1,6 @@
 //! The rules of the schema for `afterDrain.waitFor: Replacement`. Plans in files get the same rules.
 
-use super::{DrainPlanSpec, PodAction, PodPolicy, Then, names};
+use super::{DrainPlanSpec, PodAction, PodPolicy, PodRule, Then, names};
 
 const IS_OTHER_PLAN: &str =
     "!has(self.afterDrain) || !has(self.afterDrain.waitFor) || self.afterDrain.waitFor != 'Replacement'";
@@ -9,16 +9,9 @@ pub(super) const NEEDS_LABEL: &str = "Karpenter replaces only nodes that have dr
     nodes.when: [{label: drainplan.dev/replacement-required}]";
 pub(super) const NO_DRAIN_FIELDS: &str = "Karpenter drains and deletes these nodes: with afterDrain.waitFor: Replacement, remove jobs, \
     onNodeTimeout, timeouts.operator, timeouts.termination, pace.order, pace.awaitCapacity, afterDrain.awaitVolumesDetached, \
-    afterDrain.leaveLoadBalancers, afterDrain.then: KeepCordoned, and all of pods but surge, daemonSetBudgets and rules with Evict or AwaitOperator";
-const POD_FIELDS: [&str; 7] = [
-    "unmanaged",
-    "emptyDir",
-    "protected",
-    "gracePeriodSeconds",
-    "whenBlocked",
-    "unbudgeted",
-    "unbudgetedWait",
-];
+    afterDrain.leaveLoadBalancers, afterDrain.then: KeepCordoned, pods.gracePeriodSeconds, pods.whenBlocked, pods.unbudgeted, \
+    pods.unbudgetedWait, and the rules with Skip or AwaitCompletion";
+const POD_FIELDS: [&str; 4] = ["gracePeriodSeconds", "whenBlocked", "unbudgeted", "unbudgetedWait"];
 
 pub(super) fn needs_label() -> String {
     format!(
@@ -32,7 +25,7 @@ pub(super) fn has_no_drain_fields() -> String {
     let pods = POD_FIELDS.map(|field| format!("has(self.pods.{field})")).join(" || ");
     format!(
         "{IS_OTHER_PLAN} || !((has(self.pods) && ({pods} || \
-         (has(self.pods.rules) && self.pods.rules.exists(rule, !(rule.action in ['Evict', 'AwaitOperator']))))) || has(self.jobs) || has(self.onNodeTimeout) || \
+         (has(self.pods.rules) && self.pods.rules.exists(rule, has(rule.action) && !(rule.action in ['Evict', 'AwaitOperator']))))) || has(self.jobs) || has(self.onNodeTimeout) || \
          (has(self.timeouts) && (has(self.timeouts.operator) || has(self.timeouts.termination))) || \
          (has(self.pace) && (has(self.pace.order) || has(self.pace.awaitCapacity))) || \
          has(self.afterDrain.awaitVolumesDetached) || has(self.afterDrain.leaveLoadBalancers) || \
@@ -67,12 +60,11 @@ impl DrainPlanSpec {
 
 /// Whether a policy says more than which nodes Karpenter may take.
 fn steers_evictions(pods: &PodPolicy) -> bool {
-    let gates = PodPolicy {
-        surge: pods.surge,
-        daemon_set_budgets: pods.daemon_set_budgets,
-        rules: pods.rules.clone(),
-        ..PodPolicy::default()
-    };
-    *pods != gates
-        || pods.rules.iter().any(|rule| !matches!(rule.action, PodAction::AwaitOperator | PodAction::Evict))
+    let keeps_pods =
+        |rule: &PodRule| matches!(rule.action, Some(PodAction::Skip | PodAction::AwaitCompletion));
+    pods.grace_period_seconds.is_some()
+        || pods.when_blocked.is_some()
+        || pods.unbudgeted.is_some()
+        || pods.unbudgeted_wait.is_some()
+        || pods.rules.iter().any(keeps_pods)
 }

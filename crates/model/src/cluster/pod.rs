@@ -279,12 +279,6 @@ impl Pod {
         self.local_volumes.iter().filter(|volume| volume.kind != LocalKind::HostPath)
     }
 
-    /// Whether it has an emptyDir volume.
-    #[must_use]
-    pub fn has_empty_dir(&self) -> bool {
-        self.empty_dirs().next().is_some()
-    }
-
     /// Returns its `hostPath` volumes with data.
     pub fn host_paths(&self) -> impl Iterator<Item = &LocalVolume> {
         self.local_volumes.iter().filter(|volume| volume.kind == LocalKind::HostPath)

@@ -1,9 +1,7 @@
 //! Which requests about a pod the API server sends to a webhook.
 
 use super::{ClosedWebhook, Cluster, Labels, Pod};
-
-/// The label that the API server gives each namespace.
-const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
+use crate::api::names::NAMESPACE_NAME;
 
 impl ClosedWebhook {
     /// Whether the API server calls it for the creation of this pod.

@@ -1,6 +1,6 @@
 //! What holds a pod for any drainer. The rules of another program are not known, so only those of the API server count.
 
-use crate::api::{Eviction, PodPolicy, Protected};
+use crate::api::{Loss, PodPolicy};
 use crate::cluster::Pod;
 use crate::explain::{Judgement, Treatment, Wait};
 
@@ -10,14 +10,8 @@ const ACCEPTED: u16 = 201;
 /// Returns the policy of a drainer with unknown rules: only what the API server refuses holds a pod.
 #[must_use]
 pub fn policy() -> PodPolicy {
-    PodPolicy {
-        unmanaged: Some(Eviction::Evict),
-        empty_dir: Some(Eviction::Evict),
-        protected: Some(Protected::Ignore),
-        // No remedy names a field of a plan.
-        is_command: true,
-        ..PodPolicy::default()
-    }
+    // No remedy of a command names a field of a plan.
+    PodPolicy { is_command: true, ..PodPolicy::allowing(&Loss::ALL) }
 }
 
 /// Returns why any drainer has to wait for a pod. drainplan itself also waits for some pods whose eviction would be accepted.

@@ -11,6 +11,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::cache::Cache;
 use super::cache::known_capacity::KnownCapacity;
+use super::cache::known_disks::KnownDisks;
 use super::cache::known_needs::KnownNeeds;
 use super::cache::known_pods::KnownPods;
 use super::cache::known_records::KnownRecords;
@@ -122,6 +123,7 @@ pub struct Cached {
     pub selections: Selections,
     pub known_pods: RefCell<KnownPods>,
     pub known_capacity: RefCell<KnownCapacity>,
+    pub known_disks: RefCell<KnownDisks>,
     /// Preflights over many nodes, by the uid of the plan.
     pub preflights: HashMap<String, LongPreflight>,
     /// The rehearsals of waiting plans, by the uid of the plan.
@@ -198,6 +200,7 @@ impl<'a> Context<'a> {
                 selections: take(&mut cache.selections),
                 known_pods: RefCell::new(take(&mut cache.known_pods)),
                 known_capacity: RefCell::new(take(&mut cache.known_capacity)),
+                known_disks: RefCell::new(take(&mut cache.known_disks)),
                 preflights: take(&mut cache.preflights),
                 rehearsals: take(&mut cache.rehearsals),
                 needs: take(&mut cache.needs),
@@ -215,6 +218,7 @@ impl<'a> Context<'a> {
         cache.selections = self.cache.selections;
         cache.known_pods = self.cache.known_pods.into_inner();
         cache.known_capacity = self.cache.known_capacity.into_inner();
+        cache.known_disks = self.cache.known_disks.into_inner();
         cache.preflights = self.cache.preflights;
         cache.rehearsals = self.cache.rehearsals;
         cache.needs = self.cache.needs;

@@ -56,6 +56,7 @@ pub use needs::selection::{selects, shows};
 pub use pods::impact::problems as impact_as_problems;
 pub use pods::impact::without_room as drains_without_room;
 pub use pods::impact::workload_name;
+pub use pods::refused_losses::problems as refused_losses;
 pub use report::events::{between as events_between, left_cordoned};
 pub(crate) use report::news::announce;
 pub use report::news::chat_notices;

@@ -26,8 +26,7 @@ pub fn blockers<'c>(
         let Some(wait) = explainer.wait_at_minimum(pod, policy) else { continue };
         let Some(budget) = cluster.budgets_of(pod).next() else { continue };
         found.entry(budget.key()).or_insert_with(|| {
-            let remedy =
-                remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets, None);
+            let remedy = remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets);
             Problem::error(wait.reason, wait.message.with(remedy))
                 .about([format!("{}/{}", budget.namespace, budget.name)])
         });

@@ -12,7 +12,7 @@ use super::unread::{absent_kinds, describe_absent};
 use super::verdict::Verdict;
 use crate::api::words::{count, list};
 use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeReason, PlanWarning, Problem, WarningReason};
-use crate::planner::{Calendar, impact_as_problems, selects};
+use crate::planner::{Calendar, impact_as_problems, refused_losses, remedies, selects};
 
 /// When a plan will be done, and what holds it up. Programs read its JSON, so its keys stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -321,7 +321,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
     let mut warnings = course.warnings;
     // `faster_by` has the present saving.
     warnings.retain(|warning| warning.known_reason() != Some(WarningReason::FasterOrder));
-    let problems = impact(plan, question, &nodes);
+    let (refused, problems) = impact(plan, question, &nodes);
     Forecast {
         plan: plan.name_any(),
         result: Verdict::Unknown,
@@ -332,7 +332,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         message: course.message,
         warnings,
         impact: Problem::to_impact(&problems),
-        problems,
+        problems: [refused, problems].concat(),
         errors: course.errors.into_values().collect(),
         not_checked,
         seconds: ends_at.zip(starts_at).map(|(end, start)| end.duration_since(start).as_secs()),
@@ -409,20 +409,22 @@ pub fn budget(cost: Cost) -> BudgetForecast {
     }
 }
 
-/// Returns the impact of the nodes that are still to be drained. If no node needs maintenance yet, any of them may.
-fn impact(plan: &DrainPlan, question: &Question, nodes: &[NodeForecast]) -> Vec<Problem> {
-    let names: Vec<&str> = if nodes.is_empty() {
-        question
-            .cluster
-            .nodes()
-            .filter(|node| selects(&plan.spec.nodes, node))
-            .map(|node| &*node.name)
-            .collect()
-    } else {
-        let coming = nodes
-            .iter()
-            .filter(|node| node.ends_at.is_none_or(|end| end.as_second() >= question.now.as_second()));
-        coming.filter(|node| node.blocked || node.reason.is_none()).map(|node| node.name.as_str()).collect()
-    };
-    impact_as_problems(&question.cluster, &plan.spec, names, &question.settings, question.now)
+/// Returns the losses that the plan refuses, and the impact of the nodes that are still to be drained. If no node needs maintenance yet,
+/// any of them may.
+fn impact(plan: &DrainPlan, question: &Question, nodes: &[NodeForecast]) -> (Vec<Problem>, Vec<Problem>) {
+    let Question { cluster, settings, now, .. } = question;
+    let selected = cluster.nodes().filter(|node| selects(&plan.spec.nodes, node));
+    let selected: Vec<&str> = selected.map(|node| &*node.name).collect();
+    let coming =
+        nodes.iter().filter(|node| node.ends_at.is_none_or(|end| end.as_second() >= now.as_second()));
+    let coming = coming.filter(|node| node.blocked || node.reason.is_none()).map(|node| node.name.as_str());
+    let coming = if nodes.is_empty() { selected.clone() } else { coming.collect() };
+    // A later run takes the other nodes, and one paste should cover them too.
+    let in_any_run = if plan.spec.repeats() { selected } else { coming.clone() };
+    let mut refused =
+        Vec::from_iter(refused_losses(cluster, &plan.spec, in_any_run, settings, *now).into_values());
+    for problem in &mut refused {
+        remedies::for_manager(plan, problem);
+    }
+    (refused, impact_as_problems(cluster, &plan.spec, coming, settings, *now))
 }

@@ -66,6 +66,8 @@ pub struct Template {
     pub empty_dir: bool,
     /// The pod has data in a `hostPath` volume.
     pub host_data: bool,
+    /// An annotation forbids the eviction of the pod.
+    pub protected: bool,
     /// The `backoffLimit` of a Job. With `None`, evictions do not count.
     pub retries: Option<u32>,
     /// The number of PersistentVolumeClaims.
@@ -97,6 +99,7 @@ impl Template {
             finalizer: None,
             empty_dir: false,
             host_data: false,
+            protected: false,
             retries: None,
             claims: 0,
             tolerates_cordon: false,

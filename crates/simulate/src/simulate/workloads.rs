@@ -350,7 +350,7 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         owner: owner.reference.clone(),
         deletion: None,
         placement: Some(Arc::new(placement(&template))),
-        protection: None,
+        protection: template.protected.then(|| Box::new(do_not_disrupt())),
         finalizers: template.finalizer.iter().map(|_| Text::from("example.com/hold")).collect(),
         mirror: owner.setup.kind == OwnerKind::Kubelet,
         deletion_cost: 0,
@@ -364,6 +364,16 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         unschedulable: None,
     };
     add_pod(world, key, pod, template);
+}
+
+fn do_not_disrupt() -> Protection {
+    Protection {
+        annotation: names::DO_NOT_DISRUPT.into(),
+        value: "true".into(),
+        lasts: None,
+        for_karpenter: Some(jiff::SignedDuration::MAX),
+        since: None,
+    }
 }
 
 fn local_volumes(template: &Template) -> Arc<[LocalVolume]> {

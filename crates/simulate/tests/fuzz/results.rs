@@ -72,10 +72,10 @@ fn rules(chance: &mut Chance, plan: &mut DrainPlan) {
     }
     for rule in plan.spec.pods.iter_mut().flat_map(|pods| &mut pods.rules) {
         match rule.action {
-            PodAction::AwaitCompletion if chance.percent(50) => {
+            Some(PodAction::AwaitCompletion) if chance.percent(50) => {
                 rule.at_most = format!("{}s", chance.number(1, 4)).parse().ok();
             }
-            PodAction::Evict if chance.percent(20) => rule.action = PodAction::AwaitOperator,
+            Some(PodAction::Evict) if chance.percent(20) => rule.action = Some(PodAction::AwaitOperator),
             _ => {}
         }
     }

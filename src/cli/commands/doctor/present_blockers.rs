@@ -8,8 +8,7 @@ use serde::Serialize;
 
 use super::repairs::Diagnosis;
 use crate::api::{
-    Command, Eviction, Finding, Outlook, PodAction, PodPolicy, PodRule, Protected, Reason, RemedyKind,
-    Unbudgeted,
+    Command, Finding, Loss, Outlook, PodAction, PodPolicy, PodRule, Reason, RemedyKind, Unbudgeted,
 };
 use crate::budget;
 use crate::cluster::{Cluster, ObjectKind, Pdb, Pod, PodKey};
@@ -164,13 +163,9 @@ fn held_from_karpenter<'c>(cluster: &'c Cluster, budget: &'c Pdb) -> Option<&'c 
 
 /// Returns the worst reason why pods wait for a budget, in a plan that refuses no pod itself.
 fn worst_wait(cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) -> Option<Wait> {
-    let policy = PodPolicy {
-        unmanaged: Some(Eviction::Evict),
-        empty_dir: Some(Eviction::Evict),
-        protected: Some(Protected::Ignore),
-        rules: vec![PodRule { action: PodAction::Evict, ..PodRule::default() }],
-        ..PodPolicy::default()
-    };
+    let evicts_all =
+        PodRule { action: Some(PodAction::Evict), allow: Loss::ALL.to_vec(), ..PodRule::default() };
+    let policy = PodPolicy { rules: vec![evicts_all], ..PodPolicy::default() };
     let is_evicted =
         |pod: &&Arc<Pod>| pod.node.is_some() && !pod.stays() && !pod.terminating() && !pod.finished();
     let pods =

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
+use super::losses;
 use crate::api::{DrainPlanSpec, Outlook, PodPolicy, Problem};
 use crate::cli::args::drain::DryRun;
 use crate::cli::args::{Format, Global};
@@ -15,7 +16,7 @@ use crate::cli::steps::try_evictions;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
 use crate::cluster::{Cluster, Pod};
-use crate::explain::data_left_behind;
+use crate::explain::PodLoss;
 use crate::memory::{Memory, Right};
 use crate::planner::{Settings, drains_without_room, impact_as_problems};
 
@@ -91,15 +92,15 @@ fn would_be_evicted(cluster: &Cluster, pod: &Pod, waits_for: Option<&str>, polic
         Some(reason) => format!("would wait on {node}, {reason}"),
         None => format!("would be {} from {node}", if policy.deletes_pods { "deleted" } else { "evicted" }),
     };
-    let lost = [
-        (pod.owner.is_none() && !pod.finished()).then(|| "nothing creates it again".to_owned()),
-        cluster.job_that_fails_with(pod).map(|job| format!("Job {} fails and is not tried again", job.name)),
-        pod.has_empty_dir().then(|| "the data in its emptyDir volumes is deleted".to_owned()),
-        data_left_behind(cluster, pod, false)
-            .first()
-            .map(|volume| format!("the data in its {volume} stays behind")),
-    ];
-    let lost: Vec<String> = lost.into_iter().flatten().collect();
+    let losses = losses::of(cluster, pod, policy).into_iter().filter_map(|loss| match loss {
+        PodLoss::EmptyDir(_) => Some("the data in its emptyDir volumes is deleted".to_owned()),
+        PodLoss::NodeData(volumes) => Some(format!("the data in its {} stays behind", volumes.first()?)),
+        PodLoss::Unmanaged => Some("nothing creates it again".to_owned()),
+        PodLoss::Protected(_) => None,
+    });
+    let job =
+        cluster.job_that_fails_with(pod).map(|job| format!("Job {} fails and is not tried again", job.name));
+    let lost: Vec<String> = job.into_iter().chain(losses).collect();
     let lost = if lost.is_empty() { String::new() } else { format!(": {}", lost.join(", ")) };
     format!("pod {}/{} {evicted} (dry run){lost}\n", pod.namespace, pod.name)
 }

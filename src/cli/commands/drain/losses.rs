@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use crate::api::PodPolicy;
+use crate::api::{Loss, PodPolicy};
 use crate::cli::terminal::table::names;
 use crate::cluster::{Cluster, Pod};
-use crate::explain::{Clock, Explainer, Thresholds, Treatment, data_left_behind};
+use crate::explain::losses::losses;
+use crate::explain::{Clock, Explainer, PodLoss, Thresholds, Treatment};
 use crate::memory::Memory;
 
 /// Returns the pods that have to leave a node.
@@ -33,17 +34,21 @@ pub fn sentences(cluster: &Cluster, nodes: &[String], policy: &PodPolicy) -> Vec
             pods.iter().filter(|pod| has(pod)).map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
         (!lost.is_empty()).then(|| format!("{loss}: {}", names(&lost)))
     };
+    let loses = |kind: Loss| move |pod: &Pod| of(cluster, pod, policy).iter().any(|loss| loss.kind() == kind);
     let losses = [
-        sentence("no controller creates these pods again", &|pod| pod.owner.is_none()),
-        sentence("these pods lose the data in their emptyDir volumes", &Pod::has_empty_dir),
-        sentence("these pods leave the data in their hostPath volumes behind", &|pod| {
-            !data_left_behind(cluster, pod, false).is_empty()
-        }),
+        sentence("no controller creates these pods again", &loses(Loss::Unmanaged)),
+        sentence("these pods lose the data in their emptyDir volumes", &loses(Loss::EmptyDir)),
+        sentence("these pods leave the data in their hostPath volumes behind", &loses(Loss::NodeData)),
         sentence("the Jobs of these pods fail, because they have no retry left", &|pod| {
             cluster.job_that_fails_with(pod).is_some()
         }),
     ];
     losses.into_iter().flatten().collect()
+}
+
+/// Returns what a pod loses if the drain evicts it now.
+pub fn of(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> Vec<PodLoss> {
+    losses(cluster, pod, true, policy.node_fate, &Clock::new(Timestamp::now()))
 }
 
 /// Returns one sentence with each budget that loses more healthy pods than it allows.

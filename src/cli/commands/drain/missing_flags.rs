@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use crate::api::{PodPolicy, Reason};
+use crate::api::{Loss, PodPolicy};
 use crate::cli::args::drain::Drain;
 use crate::cli::terminal::table::names;
 use crate::cluster::{Cluster, Pod};
-use crate::explain::{Clock, Explainer, Thresholds, Treatment, kept_data};
+use crate::explain::{Clock, Explainer, Thresholds, Treatment};
 use crate::memory::Memory;
 
 /// Returns what is missing for which node.
@@ -25,41 +25,34 @@ pub fn find(
     let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
     let problem = |node: &String| {
         let mut of_daemon_sets = Vec::new();
-        let mut unmanaged = Vec::new();
-        let mut with_data = Vec::new();
-        let mut with_host_data = Vec::new();
+        let mut refused: BTreeMap<Loss, Vec<String>> = BTreeMap::new();
         let is_selected =
             |pod: &&Arc<Pod>| arguments.pod_selector.as_ref().is_none_or(|labels| labels.select(&pod.labels));
         for pod in cluster.pods_on(node).filter(|pod| !pod.finished() && !pod.mirror).filter(is_selected) {
             let judgement = explainer.judge(pod, policy);
-            let reason = judgement.wait.as_ref().map(|wait| wait.reason);
-            match judgement.treatment {
-                Treatment::Ignore
-                    if pod.daemon_set().is_some() && !pod.terminating() && !arguments.ignore_daemonsets =>
-                {
-                    of_daemon_sets.push(name(pod));
-                }
-                Treatment::Refuse => {
-                    if reason == Some(Reason::Unmanaged) {
-                        unmanaged.push(name(pod));
-                    }
-                    let kept = kept_data(cluster, pod, policy);
-                    with_data.extend((!kept.empty_dirs.is_empty()).then(|| name(pod)));
-                    with_host_data.extend((!kept.others.is_empty()).then(|| name(pod)));
-                }
-                Treatment::Ignore | Treatment::Evict => {}
+            let stays = judgement.treatment == Treatment::Ignore && pod.daemon_set().is_some();
+            if stays && !pod.terminating() && !arguments.ignore_daemonsets {
+                of_daemon_sets.push(name(pod));
+            }
+            for loss in &judgement.refused {
+                refused.entry(loss.kind()).or_default().push(name(pod));
             }
         }
+        let mut losing = |loss| refused.remove(&loss).unwrap_or_default();
         let problems = [
             (of_daemon_sets, "DaemonSets own", "--ignore-daemonsets leaves them there"),
-            (unmanaged, "no controller owns", "--force evicts them, and nothing creates them again"),
             (
-                with_data,
+                losing(Loss::Unmanaged),
+                "no controller owns",
+                "--force evicts them, and nothing creates them again",
+            ),
+            (
+                losing(Loss::EmptyDir),
                 "emptyDir volumes have data of",
                 "--delete-emptydir-data evicts them and deletes that data",
             ),
             (
-                with_host_data,
+                losing(Loss::NodeData),
                 "hostPath volumes have data of",
                 "--delete-emptydir-data evicts them, and their replacements do not get that data",
             ),

@@ -4,8 +4,8 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{ObjectMeta, Time};
 
 use crate::api::{
-    AfterDrain, DrainPlan, DrainPlanSpec, Eviction, IntOrPercent, Nodes, OnNodeTimeout, Pace, PlanDuration,
-    PodAction, PodPolicy, PodRule, Protected, Then, Timeouts, WhenBlocked,
+    AfterDrain, DrainPlan, DrainPlanSpec, IntOrPercent, Loss, Nodes, OnNodeTimeout, Pace, PlanDuration,
+    PodAction, PodPolicy, PodRule, Then, Timeouts, WhenBlocked,
 };
 use crate::cli::args::drain::Drain;
 use crate::controller::command::new_uid;
@@ -57,14 +57,18 @@ pub fn of(arguments: &Drain) -> DrainPlan {
 
 /// `kubectl drain` knows no annotations and labels that protect pods.
 fn policy(arguments: &Drain) -> PodPolicy {
-    let evict_if = |allowed: bool| Some(if allowed { Eviction::Evict } else { Eviction::Refuse });
+    let mut allow = vec![Loss::Protected];
+    if arguments.force {
+        allow.push(Loss::Unmanaged);
+    }
+    if arguments.delete_emptydir_data {
+        allow.extend([Loss::EmptyDir, Loss::NodeData]);
+    }
     let selected = arguments.pod_selector.as_ref().map(|labels| labels.0.clone());
-    let others = selected.is_some().then(|| PodRule { action: PodAction::Skip, ..PodRule::default() });
-    let evict = PodRule { pod_selector: selected, action: PodAction::Evict, ..PodRule::default() };
+    let others = selected.is_some().then(|| PodRule { action: Some(PodAction::Skip), ..PodRule::default() });
+    let evict =
+        PodRule { pod_selector: selected, allow, action: Some(PodAction::Evict), ..PodRule::default() };
     PodPolicy {
-        unmanaged: evict_if(arguments.force),
-        empty_dir: evict_if(arguments.delete_emptydir_data),
-        protected: Some(Protected::Ignore),
         grace_period_seconds: Some(arguments.grace_period).filter(|seconds| *seconds >= 0),
         when_blocked: Some(WhenBlocked::EvictOthers),
         rules: std::iter::once(evict).chain(others).collect(),

@@ -1,5 +1,6 @@
 //! What a person should know before nodes are rebooted.
 
+use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
 use kube::ResourceExt as _;
@@ -7,18 +8,16 @@ use kube::ResourceExt as _;
 use super::other_plans;
 use crate::api::words::{count, list};
 use crate::api::{
-    Command, DrainPlan, Eviction, Message, NodeReason, PodPolicy, Problem, Reason, Remedy, RemedyKind, Then,
-    WaitFor, WarningReason, Wording, compose,
+    Command, DrainPlan, Loss, NodeReason, Problem, Reason, Remedy, RemedyKind, Then, WaitFor, WarningReason,
+    Wording, compose,
 };
 use crate::cli::show::problems::Pen;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table::paragraph;
 use crate::cluster::Node;
-use crate::explain::{Clock, Explainer, kept_data};
 use crate::forecast::{self, Forecast, NoForecast, NodeForecast, Question};
-use crate::memory::Memory;
-use crate::planner::{Claim, Claimant, CordonedNode, impact_as_problems, selects, shows};
+use crate::planner::{Claim, Claimant, CordonedNode, impact_as_problems, refused_losses, selects, shows};
 
 pub struct Preview<'a> {
     question: &'a Question,
@@ -85,8 +84,7 @@ impl<'a> Preview<'a> {
         if !self.nodes.is_empty() {
             let cordons = self.cordons().into_iter().map(|text| Problem::warning("Cordoned", text)).collect();
             text += &pen.all(
-                &[self.blockers(), self.missing_flags(), self.other_plans(), cordons, self.warnings()]
-                    .concat(),
+                &[self.blockers(), self.losses(), self.other_plans(), cordons, self.warnings()].concat(),
             );
         }
         if self.can_begin() {
@@ -223,62 +221,52 @@ impl<'a> Preview<'a> {
                 Problem::error("Blocked", text).titled(format!("{} would not be rebooted", list(&names))),
             );
         }
-        // Pods with emptyDir volumes and pods without a controller have their flags.
-        problems.retain(|it| match it.pod_reason() {
-            Some(Reason::LocalData) => {
-                it.message.remedies.first().is_some_and(|remedy| remedy.kind != RemedyKind::EditPlan)
-            }
-            reason => reason != Some(Reason::Unmanaged),
+        // Losses have problems of their own.
+        problems.retain(|it| {
+            !matches!(it.pod_reason(), Some(Reason::LocalData | Reason::Unmanaged | Reason::Protected))
         });
         problems
     }
 
-    /// Offers the settings of a repeating plan that evicts such pods.
-    fn other_settings(&self, reason: Reason) -> Option<Remedy> {
-        let evicts =
-            |policy: PodPolicy| if reason == Reason::LocalData { policy.empty_dir } else { policy.unmanaged };
+    /// Returns the problem of each kind of loss that a plan would refuse on these nodes.
+    fn refused_by(&self, plan: &DrainPlan) -> BTreeMap<Loss, Problem> {
+        let Question { cluster, settings, now, .. } = self.question;
+        refused_losses(cluster, &plan.spec, self.names(), settings, *now)
+    }
+
+    /// Offers the settings of a repeating plan that allows a loss for all these pods.
+    fn other_settings(&self, loss: Loss) -> Option<Remedy> {
         let plan = self.question.plans.iter().find(|other| {
             other.spec.repeats()
                 && other.spec.wait_for() == WaitFor::Reboot
-                && evicts(other.spec.pod_policy()) == Some(Eviction::Evict)
                 && self.nodes.iter().all(|node| selects(&other.spec.nodes, node))
+                && !self.refused_by(other).contains_key(&loss)
         })?;
         let command = Command::drainplan(["reboot", "--plan", &plan.name_any()]).and(self.names());
         Some(Remedy::run(
-            format!("or use the settings of plan {}, which does that", plan.name_any()),
+            format!("or use the settings of plan {}, which allows that", plan.name_any()),
             command,
         ))
     }
 
-    /// Names all flags that the pods need, so that the second try is the last.
-    fn missing_flags(&self) -> Vec<Problem> {
-        let Question { cluster, settings, now, .. } = self.question;
-        let memory = Memory::default();
-        let clock = Clock::new(*now);
-        let explainer = Explainer::new(cluster, &memory, &clock, &settings.thresholds);
-        let mut policy = self.plan.spec.pod_policy();
+    /// Names all losses that the reboot may not cause, so that the second try is the last.
+    fn losses(&self) -> Vec<Problem> {
         let mut problems = Vec::new();
-        for (reason, flag, loss) in [
-            (Reason::Unmanaged, "--force", "Nothing replaces such a pod"),
-            (Reason::LocalData, "--delete-emptydir-data", "The data in emptyDir volumes is lost"),
-        ] {
-            let pods = self.nodes.iter().flat_map(|node| cluster.pods_on(&node.name));
-            let refused = pods
-                .filter(|pod| explainer.judge(pod, &policy).wait.is_some_and(|wait| wait.reason == reason))
-                .filter(|pod| {
-                    reason != Reason::LocalData || !kept_data(cluster, pod, &policy).empty_dirs.is_empty()
-                });
-            let names: Vec<String> = refused.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
-            if !names.is_empty() {
-                let text = compose!("the reboot may not evict {} ({reason})", list(&names));
-                let text = text.with(Remedy::other(format!("add {flag} to evict such pods. {loss}")));
-                problems.push(Problem::error(
-                    reason.as_str(),
-                    self.other_settings(reason).into_iter().fold(text, Message::with),
-                ));
+        for (loss, mut problem) in self.refused_by(self.plan) {
+            let flag = match loss {
+                Loss::EmptyDir => Some("--delete-emptydir-data"),
+                Loss::Unmanaged => Some("--force"),
+                Loss::NodeData | Loss::Protected => None,
+            };
+            let remedies = &mut problem.message.remedies;
+            if let Some(rules) = remedies.first_mut() {
+                "add the rules that you accept to spec.pods.rules of a plan, and use its settings with --plan".clone_into(&mut rules.text);
             }
-            // A pod without a controller may have an emptyDir volume too.
-            policy.unmanaged = Some(Eviction::Evict);
+            remedies.extend(
+                flag.map(|flag| Remedy::other(format!("or add {flag}, which allows that for all pods"))),
+            );
+            remedies.extend(self.other_settings(loss));
+            problems.push(problem);
         }
         problems
     }

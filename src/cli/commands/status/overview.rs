@@ -325,7 +325,7 @@ impl DrainsReport {
                 layout.wording().text(&wait.message)
             ));
             table.step(
-                &remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets, None),
+                &remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets),
                 &layout.flags,
             );
         }

@@ -2,7 +2,6 @@
 
 pub mod budget;
 pub mod deletions;
-pub mod local_data;
 pub mod moves;
 pub mod owners;
 pub mod refusals;

@@ -8,6 +8,7 @@ use crate::cluster::Pod;
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::moves::{Need, Owners};
 use crate::explain::judgement::Treatment;
+use crate::explain::losses::PodLoss;
 use crate::explain::snapshot::Snapshot;
 use crate::memory::Refusal;
 
@@ -19,6 +20,8 @@ pub struct Case<'p, 'a> {
     /// The action that a rule of the plan, or a label of the pod, asks for.
     pub action: PodAction,
     pub treatment: Treatment,
+    /// What the pod would lose, although nobody has allowed it.
+    pub refused: &'p [PodLoss],
     pub verdict: &'p Verdict,
     /// The server's last refusal of an eviction of this pod.
     pub refusal: Option<&'a Refusal>,

@@ -1,12 +1,14 @@
-//! The last Ready pod of a workload without a budget stays while a replacement has failed. Its own replacement would fail too.
+//! The last Ready pod of a workload without a budget stays while a replacement has failed, because its own would fail too. It also
+//! stays while a replacement is slow, unless the user has limited that wait.
 
 use super::case::Case;
 use crate::api::{Command, CountsOn, Message, Outlook, Remedy, compose};
 use crate::cluster::{Node, OwnerRef, Pod, RestartPolicy, Workload};
-use crate::explain::facts::{owners, stateful_sets, unready};
+use crate::explain::facts::unready::{self, Unready};
+use crate::explain::facts::{owners, stateful_sets};
 use crate::explain::judgement::Explanation;
 use crate::explain::messages;
-use crate::scheduler::{fits_when_back, may_get_new_node};
+use crate::scheduler::{fits_when_back, gets_new_node, may_get_new_node};
 
 /// Explains such a pod. `has_time` says that a missing pod is not overdue yet.
 pub fn explain(case: &Case<'_, '_>, has_time: bool) -> Option<Explanation> {
@@ -22,6 +24,9 @@ pub fn explain(case: &Case<'_, '_>, has_time: bool) -> Option<Explanation> {
         return None;
     }
     let failing = others().filter(|other| other.is_failing() || is_in_crash_loop(case, other));
+    let is_patient = case.policy.unbudgeted_wait.is_none();
+    let slow = others().filter(|other| is_patient && !other.ready && can_start(case, other));
+    let mut outlook = Outlook::MayClear;
     let (cause, remedy) = match failing.min_by_key(|other| &other.name) {
         Some(other) => of_failing(case, other),
         None if let Some(other) =
@@ -29,11 +34,23 @@ pub fn explain(case: &Case<'_, '_>, has_time: bool) -> Option<Explanation> {
         {
             of_homeless(other)
         }
-        None if others().count() + 1 < wants => of_missing(case, owner, workload, has_time)?,
-        None => return None,
+        None if others().count() + 1 < wants
+            && let Some(missing) = of_missing(case, owner, workload, has_time) =>
+        {
+            missing
+        }
+        None => {
+            let other = slow.min_by_key(|other| &other.name)?;
+            if Unready::of(&case.snapshot, other) == Unready::Starting || (has_time && other.node.is_none()) {
+                outlook = Outlook::WillClear;
+                of_starting(other)
+            } else {
+                of_slow(case, other)
+            }
+        }
     };
     Some(Explanation {
-        outlook: Outlook::MayClear,
+        outlook,
         message: compose!(
             "No PDB selects this pod, but it is the last Ready pod of {} {}, and {}. The plan keeps it until another pod works \
              (spec.pods.unbudgeted: OneAtATime).",
@@ -70,6 +87,24 @@ fn fits_no_node(case: &Case<'_, '_>, pod: &Pod, has_time: bool) -> bool {
     pod.finds_no_node()
         && !cluster.nodes().any(|node| counts(node) && fits_when_back(cluster, pod, node))
         && !(has_time && may_get_new_node(cluster, pod))
+}
+
+/// Whether a pod has a node, or can get one while this node is cordoned.
+fn can_start(case: &Case<'_, '_>, pod: &Pod) -> bool {
+    !pod.finds_no_node() || gets_new_node(case.snapshot.cluster, pod, |_| true)
+}
+
+fn of_starting(pod: &Pod) -> (Message, Remedy) {
+    let remedy = "nothing to change: wait for that pod; spec.pods.unbudgetedWait would limit the wait";
+    (compose!("{} is still starting", messages::pod(pod)), Remedy::wait(remedy).or_edit_plan())
+}
+
+fn of_slow(case: &Case<'_, '_>, pod: &Pod) -> (Message, Remedy) {
+    let cause =
+        compose!("{} is not Ready ({})", messages::pod(pod), unready::problem(case.snapshot.cluster, pod));
+    let look = Command::on_object("describe", "pod", &pod.namespace, &pod.name);
+    let text = format!("limit the wait with spec.pods.unbudgetedWait, or find out what {} lacks", pod.name);
+    (cause, Remedy::run(text, look).or_edit_plan())
 }
 
 fn of_homeless(pod: &Pod) -> (Message, Remedy) {

@@ -4,15 +4,14 @@ mod budget_numbers;
 pub mod case;
 mod exhausted;
 mod last_ready_pod;
-mod local_data;
 mod never_allows;
 mod one_at_a_time;
 mod operators;
 mod plan;
 mod refused;
+mod refused_losses;
 mod replacements;
 mod returns_to_node;
-mod selection;
 mod shrunk;
 mod stale;
 mod surge;
@@ -20,18 +19,17 @@ mod sync_failed;
 mod terminating;
 mod trial;
 
-use super::facts::local_data::has_host_data;
 use super::facts::{owners, stateful_sets};
 use super::judgement::Explanation;
+use super::losses::has_volume_on_node;
 use crate::api::{Outlook, PodAction, Reason, Remedy, compose};
 use crate::budget::Cause;
 use crate::cluster::RestartPolicy;
 use case::Case;
-pub use local_data::kept_data;
 pub use never_allows::{blocks_at_minimum, counts_no_pod, never_allows, overlapping_budgets};
 pub use operators::after_timeout;
 pub use plan::{
-    DRAIN_LABEL, action, completion_limit, has_operator_rule, is_of_custom_daemon_set, treatment,
+    DRAIN_LABEL, action, completion_limit, has_operator_rule, is_of_custom_daemon_set, losses_by, treatment,
 };
 pub use returns_to_node::SKIP;
 pub use stale::unobserved_spec;
@@ -44,9 +42,9 @@ type Rule = fn(&Case<'_, '_>) -> Option<Explanation>;
 /// The rule for each reason. The first that matches a pod gives its reason.
 pub const RULES: &[(Reason, Rule)] = &[
     (Reason::NamespaceTerminating, terminating::namespace_terminating),
-    (Reason::Protected, plan::protected),
-    (Reason::Unmanaged, plan::unmanaged),
-    (Reason::LocalData, local_data::local_data),
+    (Reason::Protected, refused_losses::protected),
+    (Reason::Unmanaged, refused_losses::unmanaged),
+    (Reason::LocalData, refused_losses::local_data),
     (Reason::AwaitingCompletion, plan::awaiting_completion),
     // Depends on the other pods of the node: see `node_waits`.
     (Reason::AwaitingOrder, |_| None),
@@ -104,7 +102,7 @@ pub fn follows_from_namespace(case: &Case<'_, '_>, waits: bool) -> bool {
         && case.verdict.cause == Cause::NoBudget
         && (waits || !one_at_a_time::has_all_pods(cluster, pod));
     // Other nodes decide whether a pod returns.
-    !is_one_of_many && !pod.tolerates_cordon() && !has_host_data(cluster, pod)
+    !is_one_of_many && !pod.tolerates_cordon() && !has_volume_on_node(cluster, pod)
 }
 
 /// Returns the first explanation among some reasons.
@@ -134,6 +132,7 @@ fn with_next_blocker(case: &Case<'_, '_>, reason: Reason, found: Explanation) ->
             remedy: Remedy {
                 text: format!("{}; also {}", found.remedy.text, next.remedy.text),
                 command: next.remedy.command,
+                lines: Vec::new(),
                 offers_plan_edit: found.remedy.offers_plan_edit || next.remedy.offers_plan_edit,
                 kind: if found.outlook == Outlook::WillClear { next.remedy.kind } else { found.remedy.kind },
             },
@@ -146,9 +145,9 @@ fn with_next_blocker(case: &Case<'_, '_>, reason: Reason, found: Explanation) ->
 /// Adds what would hold the eviction that follows `atMost`. Until then the pod may leave by itself.
 fn after_limit(case: &Case<'_, '_>, found: Explanation) -> Explanation {
     let action = PodAction::Evict;
-    let treatment = treatment(case.snapshot.cluster, case.pod, case.policy, action, case.snapshot.clock);
-    let evicted =
-        Case { action, treatment, blocked_by: case.blocked_by.clone(), surge: case.surge.clone(), ..*case };
+    let (treatment, refused) = treatment(case.snapshot, case.pod, case.policy, action);
+    let (blocked_by, surge) = (case.blocked_by.clone(), case.surge.clone());
+    let evicted = Case { action, treatment, refused: &refused, blocked_by, surge, ..*case };
     match first(&evicted, |_| true) {
         Some((_, next)) if next.outlook != Outlook::WillClear => Explanation {
             outlook: Outlook::MayClear,

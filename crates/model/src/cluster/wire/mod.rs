@@ -25,6 +25,7 @@ mod pod;
 mod read_fields;
 mod resources;
 mod selector;
+mod sidecars;
 mod volumes;
 mod watched;
 mod workload;

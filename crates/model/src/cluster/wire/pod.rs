@@ -14,7 +14,6 @@ use crate::cluster::{
     Running, Start, Text, Unmodelled,
 };
 
-use super::go_duration;
 use super::host_paths::HostPath;
 use super::lifecycle::{Probe, short_seconds};
 use super::meta::{
@@ -23,6 +22,7 @@ use super::meta::{
 use super::node_features::{Projected, SecurityContext};
 use super::placement::{Affinity, Wanted, WireSpread, WireToleration};
 use super::resources::{Amounts, ContainerSpec, Required, host_ports, requests, specified};
+use super::{go_duration, sidecars};
 
 /// The grace period of a pod whose spec has none.
 const DEFAULT_GRACE_SECONDS: i64 = 30;
@@ -132,7 +132,7 @@ impl Spec {
         self.init_containers.iter().chain(&self.containers)
     }
 
-    /// Returns the emptyDir volumes, and the `hostPath` volumes with data.
+    /// Returns the emptyDir and `hostPath` volumes that can hold data.
     fn local_volumes(&self, metadata: &Meta, interner: &mut Interner) -> Vec<LocalVolume> {
         let annotation = |key: &str| metadata.annotations.kept.get(key).map_or("", SmolStr::as_str);
         let local = |volume: &Volume| {
@@ -144,6 +144,9 @@ impl Spec {
                 let is_safe = annotation(SAFE_TO_EVICT) == "true"
                     || annotation(SAFE_VOLUMES).split(',').any(|safe| safe.trim() == volume.name);
                 let paths: BTreeSet<&str> = mounts.map(|mount| mount.path.as_str()).collect();
+                if sidecars::is_injected(&volume.name, paths.iter().copied()) {
+                    return None;
+                }
                 let kind = if is_safe { LocalKind::SafeEmptyDir } else { LocalKind::EmptyDir };
                 (kind, Vec::from_iter(paths).join(", "))
             };

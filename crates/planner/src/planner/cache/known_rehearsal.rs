@@ -1,11 +1,12 @@
 //! What the rehearsal of a waiting plan has found out so far.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use jiff::Timestamp;
 
 use crate::api::Problem;
-use crate::cluster::Text;
+use crate::cluster::{Pod, Text};
 use crate::planner::draft::foreseen::{Foreseen, Impact};
 
 /// The rehearsal of one generation of a plan.
@@ -37,4 +38,6 @@ pub struct Obstacle {
     pub workload: String,
     /// An example with the remedy. It has no nodes yet.
     pub problem: Problem,
+    /// All pods of the node that have this cause, if it is a loss.
+    pub refused: Vec<Arc<Pod>>,
 }

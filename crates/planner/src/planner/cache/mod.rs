@@ -1,6 +1,7 @@
 //! What the next decision can reuse.
 
 pub mod known_capacity;
+pub mod known_disks;
 pub mod known_needs;
 pub mod known_pods;
 pub mod known_records;
@@ -13,6 +14,7 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 use self::known_capacity::KnownCapacity;
+use self::known_disks::KnownDisks;
 use self::known_needs::KnownNeeds;
 use self::known_pods::KnownPods;
 use self::known_records::KnownRecords;
@@ -30,6 +32,7 @@ pub struct Cache {
     pub(super) selections: Selections,
     pub(super) known_pods: KnownPods,
     pub(super) known_capacity: KnownCapacity,
+    pub(super) known_disks: KnownDisks,
     /// Preflights over many nodes, by the uid of the plan. With an empty cache they begin again.
     pub(super) preflights: HashMap<String, LongPreflight>,
     /// The rehearsals of waiting plans, by the uid of the plan. With an empty cache they are due at once.

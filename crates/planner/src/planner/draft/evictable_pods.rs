@@ -205,13 +205,10 @@ impl JudgedPod {
         self.is_moved_by_operator() && budget::blocks_as_single_instance(cluster, &self.pod)
     }
 
-    /// Whether an eviction would cost data, work, or the only pod of a Deployment. Karpenter does not know that.
+    /// Whether an eviction would cost a loss that nobody has allowed, work, or the only pod of a Deployment. Karpenter does not know that.
     pub fn must_be_spared(&self) -> bool {
-        let wait = self.judgement.wait.as_ref();
-        wait.is_some_and(|wait| match wait.reason {
-            Reason::AwaitingSurge => !self.judgement.has_budget,
-            reason => matches!(reason, Reason::LocalData | Reason::AwaitingCompletion),
-        })
+        let is_only_pod = |wait: &Wait| wait.reason == Reason::AwaitingSurge && !self.judgement.has_budget;
+        self.judgement.treatment == Treatment::Refuse || self.judgement.wait.as_ref().is_some_and(is_only_pod)
     }
 
     /// Whether the pod never leaves by itself.

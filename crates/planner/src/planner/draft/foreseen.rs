@@ -24,8 +24,6 @@ pub struct Impact {
     pub leaving_data: BTreeSet<String>,
     /// The workloads whose emptyDir volumes are deleted, with the mount paths.
     pub deleted_data: BTreeMap<String, BTreeSet<Text>>,
-    /// Whether the plan does not allow that yet. Its author then needs the list to decide.
-    pub keeps_empty_dirs: bool,
 }
 
 impl Impact {
@@ -41,7 +39,6 @@ impl Impact {
             self.insert_outage(workload, why);
         }
         self.lacks_room |= other.lacks_room;
-        self.keeps_empty_dirs |= other.keeps_empty_dirs;
         self.lost_work.extend(other.lost_work);
         self.load_balancers.extend(other.load_balancers);
         self.unchecked_systems.extend(other.unchecked_systems);
@@ -66,7 +63,7 @@ impl Impact {
             any(&self.not_recreated).map(impact::pods_not_recreated),
         ];
         let others = [
-            impact::data_deleted(&self.deleted_data, self.keeps_empty_dirs),
+            impact::data_deleted(&self.deleted_data),
             any(&self.preempted).map(impact::pods_preempted),
             any(&self.lost_work).map(impact::work_lost),
             any(&self.load_balancers).map(impact::load_balancer_targets),

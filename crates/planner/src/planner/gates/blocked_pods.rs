@@ -2,9 +2,9 @@
 
 use jiff::SignedDuration;
 
-use crate::api::{Message, NodeReason, Outlook, Reason};
-use crate::cluster::Node;
-use crate::explain::Wait;
+use crate::api::{Loss, Message, NodeReason, Outlook, Reason};
+use crate::cluster::{Node, Pod};
+use crate::explain::{Wait, losses};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
@@ -74,12 +74,15 @@ fn protected(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods)
     let mut count = 0;
     let timeout = draft.plan.spec.node_timeout();
     // The protection also holds the eviction that follows the `atMost` of a rule.
-    let is_protected = |wait: &Wait| match wait.reason {
-        Reason::AwaitingCompletion => wait.outlook == Outlook::WillClear && draft.policy.honors_protection(),
+    let is_protected = |pod: &Pod, wait: &Wait| match wait.reason {
+        Reason::AwaitingCompletion => {
+            wait.outlook == Outlook::WillClear
+                && !losses::allows(ctx.cluster, pod, &draft.policy, Loss::Protected)
+        }
         reason => reason == Reason::Protected,
     };
     for judged in &mut pods.pods {
-        let wait = judged.judgement.wait.as_ref().filter(|wait| is_protected(wait));
+        let wait = judged.judgement.wait.as_ref().filter(|wait| is_protected(&judged.pod, wait));
         let Some((wait, until)) = wait.zip(judged.pod.protected_until()) else { continue };
         let leaves_in =
             (SignedDuration::from_secs(judged.pod.grace_seconds.into()) + MARGIN).min(timeout.value() / 2);

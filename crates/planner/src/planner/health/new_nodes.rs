@@ -11,7 +11,7 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 
 use super::comparison::{Health, staying_pods, works_steadily};
-use crate::api::{BrokenNode, Message, NewNodes, Reason, after};
+use crate::api::{BrokenNode, Message, NewNodes, after};
 use crate::cluster::{NODE_POOL, Node, Pod, RestartPolicy};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::JudgedPod;
@@ -106,7 +106,7 @@ pub fn find(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> (NewNodeHealth, Option<
         if is_overdue {
             found
                 .reverted
-                .extend((is_reverted && with_data(draft, ctx, node).is_none()).then(|| node.name.clone()));
+                .extend((is_reverted && with_loss(draft, ctx, node).is_none()).then(|| node.name.clone()));
             found.unhealthy.push(node.name.clone());
             stall.get_or_insert_with(|| describe(draft, ctx, node, &problem));
         }
@@ -242,7 +242,7 @@ fn describe(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, problem: &Mes
     };
     let fate = if machine.unready.is_some() {
         messages::not_initialized(machine)
-    } else if let Some(pod) = with_data(draft, ctx, node) {
+    } else if let Some(pod) = with_loss(draft, ctx, node) {
         messages::held_for_pod(&pod)
     } else if !frees_reverted_nodes(draft) {
         messages::replaced_after_pause()
@@ -254,12 +254,11 @@ fn describe(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, problem: &Mes
     messages::stopped_by_reverted_node(&node.name, &fate)
 }
 
-/// Describes a pod whose data Karpenter would delete with the node.
-fn with_data(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Message> {
+/// Describes a pod to which Karpenter would cause a loss that nobody has allowed.
+fn with_loss(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Message> {
     ctx.cluster.pods_on(&node.name).find_map(|pod| {
         let judgement = ctx.explainer.judgement(pod, &draft.policy);
-        let has_data = judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::LocalData);
-        has_data.then(|| {
+        (!judgement.refused.is_empty()).then(|| {
             JudgedPod { pod: Arc::clone(pod), judgement, is_deleted_at_deadline: false }.describe(false)
         })
     })

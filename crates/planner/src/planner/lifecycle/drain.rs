@@ -12,12 +12,14 @@ use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::{Hold, Moment};
 use crate::planner::draft::parts::DrainingNode;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::gates::{self, needed_node, replacements, signal};
+use crate::planner::gates::{self, lasting_room, needed_node, replacements, signal};
 use crate::planner::health::admission;
 use crate::planner::maintenance_steps::{early_reboot, in_work, turn};
 use crate::planner::messages;
 use crate::planner::moves::surge::plans as surge;
-use crate::planner::moves::{balanced_pods, deadline, last_pods, operators, returning_pods, switchovers};
+use crate::planner::moves::{
+    balanced_pods, deadline, last_pods, node_by_node, operators, returning_pods, switchovers,
+};
 use crate::planner::node_step::jobs::{self, Unfinished};
 use crate::planner::node_step::step::Step;
 use crate::planner::node_step::transition::{Next, Requeue, Wait};
@@ -36,6 +38,8 @@ enum Left {
     Pods,
     Volumes(Message),
     Returns(Message),
+    /// The replacements wait for a node from an autoscaler.
+    Room(Message),
     /// Nothing is left on the node, but something has failed elsewhere since it was started.
     Hold(Hold),
 }
@@ -104,6 +108,9 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         Some(claim) if !ctx.mode.claims_expire => drain.await_release(claim),
         Some(_) | None => drain.cordon(step, &pods),
     };
+    if !matches!(next, Next::Stay(_)) {
+        step.state.maintenance.awaited_pods.clear();
+    }
     step.pods = Some(pods);
     next
 }
@@ -158,6 +165,10 @@ impl Drain<'_, '_> {
             stranded::hold_back_others(ctx, node, state, &mut pods);
         }
         replacements::hold_back_pods(draft, ctx, since, &mut pods);
+        if node_by_node::hold_back(draft, ctx, node, &mut pods) {
+            // As with `kubectl drain`, the timeout of a node counts from its turn.
+            state.set_paused(true);
+        }
         pods.pods.iter().filter_map(|judged| judged.judgement.changes_at).for_each(|at| ctx.wake(at));
         state.evicted = state.evicted.saturating_add(ctx.memory.evictions.count_unreported(&node.name));
         pods
@@ -264,7 +275,8 @@ impl Drain<'_, '_> {
         let hold = || {
             draft.plan.spec.has_maintenance().then(|| gates::hold(draft, ctx, node, Moment::Maintenance))?
         };
-        volumes.or(returns).or_else(|| hold().map(Left::Hold))
+        let room = || lasting_room::missing_node(ctx, node, state).map(Left::Room);
+        volumes.or(returns).or_else(room).or_else(|| hold().map(Left::Hold))
     }
 
     /// Whether no controller ran at the deadline, and no pod is blocked. Such a drain gets its time anew.
@@ -296,7 +308,7 @@ impl Drain<'_, '_> {
             Left::Hold(hold) if hold.reason == NodeReason::AwaitingEarlierNode => {
                 return Next::Requeue(Requeue::GivenUp);
             }
-            Left::Volumes(why) | Left::Hold(Hold { message: why, .. }) => why.clone(),
+            Left::Volumes(why) | Left::Room(why) | Left::Hold(Hold { message: why, .. }) => why.clone(),
             Left::Pods | Left::Returns(_) => pods.timed_out(),
         };
         Next::Fail(NodeReason::TimedOut, message)
@@ -331,6 +343,7 @@ impl Left {
             Self::Returns(why) => {
                 Wait::new(NodeStage::AwaitingReturns, NodeReason::PodsMayReturn, why.clone())
             }
+            Self::Room(why) => Wait::new(NodeStage::Empty, NodeReason::AwaitingCapacity, why.clone()),
             Self::Hold(hold) => {
                 Wait::new(NodeStage::Empty, hold.reason, messages::maintenance_waits(&hold.message))
             }

@@ -1,13 +1,14 @@
 //! Nodes whose NodeClaim has drifted: their label, and the holds that keep Karpenter away until their turn.
 //!
 //! A node has both while there is a reason, whoever has set them. So the next decision removes a hold that is left over, however its plan
-//! has ended. Label and hold come with one patch, because Karpenter looks for drifted nodes every ten seconds.
+//! has ended. Label and hold come with one patch, because Karpenter looks for drifted nodes every ten seconds. It can still be
+//! faster, so a node whose disk has data that may not be lost gets its hold before it drifts.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::api::{PlanPhase, names};
-use crate::cluster::{Node, Text};
+use crate::api::{Loss, PlanPhase, names};
+use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::node_patch::Patch;
 use crate::planner::decision::input::UnreadablePlan;
@@ -34,17 +35,24 @@ pub fn follow<'r>(
     others: impl Iterator<Item = &'r Request>,
 ) -> Drift {
     let mut drift = Drift::default();
-    let nodes = concerned_nodes(ctx);
-    if nodes.is_empty() || !ctx.mode.knows_all_plans {
+    if !ctx.mode.knows_all_plans {
         return drift;
     }
-    let requests = drafts.iter().flat_map(|draft| &draft.actions.requests).chain(others);
-    let patched: BTreeSet<&Text> = requests.filter_map(Request::patched_node).collect();
     let plans: Vec<_> = drafts
         .iter()
         .filter(|draft| holds_nodes(draft))
         .map(|draft| (draft, matcher(&draft.plan.spec.nodes)))
         .collect();
+    let mut nodes = concerned_nodes(ctx);
+    for (draft, selects) in &plans {
+        let with_data = ctx.cluster.nodes().filter(|node| selects(node) && has_kept_data(draft, ctx, node));
+        nodes.extend(with_data.map(|node| (&node.name, &**node)));
+    }
+    if nodes.is_empty() {
+        return drift;
+    }
+    let requests = drafts.iter().flat_map(|draft| &draft.actions.requests).chain(others);
+    let patched: BTreeSet<&Text> = requests.filter_map(Request::patched_node).collect();
     let free = plans
         .iter()
         .flat_map(|(draft, _)| draft.actions.offered.iter().chain(&draft.findings.new_nodes.reverted));
@@ -52,8 +60,11 @@ pub fn follow<'r>(
     for node in nodes.into_values() {
         let mut patch = Patch::of(node);
         let mut held_by = Vec::new();
-        if set_label(ctx, node, &mut patch) && !free.contains(&node.name) && !marks::has_foreign_hold(node) {
-            held_by.extend(plans.iter().filter(|(_, selects)| selects(node)).map(|(draft, _)| draft.name()));
+        let has_drifted = set_label(ctx, node, &mut patch);
+        if !free.contains(&node.name) && !marks::has_foreign_hold(node) {
+            let selecting = plans.iter().filter(|(_, selects)| selects(node)).map(|(draft, _)| draft);
+            let holding = selecting.filter(|draft| has_drifted || has_kept_data(draft, ctx, node));
+            held_by.extend(holding.map(|draft| draft.name()));
             let is_unreadable =
                 |name: &&str| unreadable.iter().any(|plan| plan.name() == *name && !plan.is_being_deleted());
             held_by.extend(marks::held_by(node).filter(is_unreadable));
@@ -85,6 +96,16 @@ fn concerned_nodes<'a>(ctx: &Context<'a>) -> BTreeMap<&'a Text, &'a Node> {
             .any(|key| node.annotations.contains_key(*key))
     };
     drifted.chain(ctx.cluster.marked_nodes().filter(has_marks)).map(|node| (&node.name, &**node)).collect()
+}
+
+/// Whether Karpenter would delete `NodeData` with a node, and the plan does not allow that.
+fn has_kept_data(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    let has_data = |pod: &Arc<Pod>| {
+        ctx.explainer.refused_losses(pod, &draft.policy).iter().any(|loss| loss.kind() == Loss::NodeData)
+    };
+    ctx.cache.known_disks.borrow_mut().is_in_use(ctx.cluster, &node.name)
+        && node.is_of_karpenter()
+        && ctx.cluster.pods_on(&node.name).any(has_data)
 }
 
 /// A plan that has failed keeps its holds until it is deleted. Otherwise Karpenter would go on with the image that has stopped it.

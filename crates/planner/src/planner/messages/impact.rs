@@ -51,9 +51,10 @@ impl Outage {
                 "replacements are not awaited",
                 "give the replicas a PDB, or set pace.awaitReplacements: true in a plan",
             ),
-            Self::SlowStart => {
-                ("starts slowly", "raise pods.unbudgetedWait above the time that the pods need to be Ready")
-            }
+            Self::SlowStart => (
+                "starts slowly",
+                "remove pods.unbudgetedWait, or raise it above the time that the pods need to be Ready",
+            ),
             Self::LittleRoom => ("room can run out", ADD_NODE),
         }
     }
@@ -121,18 +122,14 @@ pub fn data_left_behind(workloads: Vec<String>) -> Problem {
         "{} can start on another node, without the data in hostPath or local volumes",
         count(workloads.len(), "workload")
     );
-    let remedy = "if the data matters, do not let a rule or a flag evict these pods, or move the data to volumes that other nodes can use";
+    let remedy = "if the data matters, do not let a rule or a flag allow its loss, or move the data to volumes that other nodes can use";
     impact(ImpactKind::DataLeftBehind, summary, workloads, [Remedy::other(remedy)])
 }
 
 /// Names each workload with the mount paths of its emptyDir volumes, if there are any.
-pub fn data_deleted(workloads: &BTreeMap<String, BTreeSet<Text>>, is_refused: bool) -> Option<Problem> {
-    let data = format!("the data in the emptyDir volumes of {}", count(workloads.len(), "workload"));
-    let summary = if is_refused {
-        format!("pods.emptyDir: Evict would delete {data}")
-    } else {
-        format!("{data} will be deleted")
-    };
+pub fn data_deleted(workloads: &BTreeMap<String, BTreeSet<Text>>) -> Option<Problem> {
+    let summary =
+        format!("the data in the emptyDir volumes of {} will be deleted", count(workloads.len(), "workload"));
     let object = |(name, paths): (&String, &BTreeSet<Text>)| {
         format!("{name} ({})", paths.iter().cloned().collect::<Vec<_>>().join(", "))
     };

@@ -3,6 +3,7 @@
 mod checks_and_jobs;
 pub mod impact;
 mod karpenter;
+pub mod losses;
 mod maintenance;
 mod needs;
 mod other_plans;

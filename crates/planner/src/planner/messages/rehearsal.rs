@@ -3,7 +3,7 @@
 use super::problems::{budgets_of, these_nodes};
 use super::remedies;
 use crate::api::words::{count, list, plural};
-use crate::api::{Message, Problem, Reason, RemedyKind, compose, names};
+use crate::api::{Message, Problem, Reason, compose, names};
 use crate::cluster::Text;
 use crate::explain::Wait;
 
@@ -12,12 +12,9 @@ const MAX_CAUSES: usize = 3;
 const MAX_ADVICE: usize = 600;
 
 /// Returns the problem of a workload whose pod would stay on its node. It names no pod, so that a rollout changes no status.
-pub fn would_stay(plan: &str, namespace: &str, workload: &str, wait: &Wait) -> Problem {
+pub fn would_stay(namespace: &str, workload: &str, wait: &Wait) -> Problem {
     let message = match wait.reason {
         Reason::BudgetNeverAllows => wait.message.clone(),
-        Reason::LocalData if wait.remedy_kind == RemedyKind::EditPlan => {
-            compose!("{workload} has emptyDir data, which an eviction deletes")
-        }
         Reason::LocalData => compose!("{workload}: {}", wait.message),
         Reason::AwaitingReplacement => {
             compose!("{workload} has only one Ready pod, and its replacements fail")
@@ -25,8 +22,7 @@ pub fn would_stay(plan: &str, namespace: &str, workload: &str, wait: &Wait) -> P
         Reason::Unmanaged => compose!("{workload} has no controller that would replace it"),
         _ => compose!("{workload} cannot leave its node"),
     };
-    let message =
-        message.with(remedies::for_pod(wait.next_step(), wait.reason, namespace, &wait.budgets, Some(plan)));
+    let message = message.with(remedies::for_pod(wait.next_step(), wait.reason, namespace, &wait.budgets));
     Problem {
         objects: budgets_of(wait.reason, namespace, &wait.budgets),
         ..Problem::error(wait.reason.as_str(), message)

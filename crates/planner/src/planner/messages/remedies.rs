@@ -64,6 +64,11 @@ pub fn whole_impact(plan: &str) -> Remedy {
 }
 
 #[must_use]
+pub fn all_rules(plan: &str) -> Remedy {
+    Remedy { text: "print the rules for all such workloads".to_owned(), ..whole_impact(plan) }
+}
+
+#[must_use]
 pub fn check_reboot_component() -> Remedy {
     Remedy::run(
         "install or upgrade the reboot component (Helm: components.reboot=true), or check its pods",
@@ -161,15 +166,11 @@ pub fn retry_node(plan: &DrainPlan) -> Remedy {
     )
 }
 
-/// Returns the way on after a run has failed for these reasons of pods, each with its kind of remedy.
-pub fn retry_run(plan: &DrainPlan, has_unstarted: bool, reasons: &[(Reason, RemedyKind)]) -> Remedy {
-    let mut command = retry(plan).and(has_unstarted.then_some("--unstarted"));
-    let mut text = "when the cause is corrected, make a new plan for these nodes".to_owned();
-    for (field, loss) in reasons.iter().copied().filter_map(field_that_evicts) {
-        command = command.and(["--set", &format!("{field}=Evict")]);
-        text.extend(["; ", loss]);
-    }
-    Remedy::run(text, command)
+/// Returns the way on after a run has failed.
+#[must_use]
+pub fn retry_run(plan: &DrainPlan, has_unstarted: bool) -> Remedy {
+    let command = retry(plan).and(has_unstarted.then_some("--unstarted"));
+    Remedy::run("when the cause is corrected, make a new plan for these nodes", command)
 }
 
 /// What is known about a rollback on a failed node.
@@ -272,7 +273,11 @@ fn set(plan: &str, text: &str, field: &str, value: Value) -> Remedy {
 /// Says where the patches of a problem belong if a tool manages the plan, and would take them back.
 pub fn for_manager(plan: &DrainPlan, problem: &mut Problem) {
     for remedy in &mut problem.message.remedies {
-        let Some(field) = patched_field(remedy) else { continue };
+        let has_rules = !remedy.lines.is_empty();
+        let Some(field) = has_rules.then(|| "spec.pods.rules".to_owned()).or_else(|| patched_field(remedy))
+        else {
+            continue;
+        };
         let label = |key| plan.labels().get(key).map(String::as_str);
         let is_of_helm = label("app.kubernetes.io/managed-by") == Some("Helm");
         let place = match GitManager::of_metadata(&plan.metadata) {
@@ -283,11 +288,12 @@ pub fn for_manager(plan: &DrainPlan, problem: &mut Problem) {
             None if is_of_helm => format!("Helm manages this plan, so change {field} in its chart"),
             None => continue,
         };
-        remedy.text = format!("{}. {place}. Until that is applied", remedy.text);
+        let meanwhile = if has_rules { "" } else { ". Until that is applied" };
+        remedy.text = format!("{}. {place}{meanwhile}", remedy.text);
     }
 }
 
-/// Returns the path of the field that a remedy of [`set`] changes, such as `spec.pods.emptyDir`.
+/// Returns the path of the field that a remedy of [`set`] changes, such as `spec.pace.allowControlPlaneOutage`.
 fn patched_field(remedy: &Remedy) -> Option<String> {
     let [_, verb, kind, .., patch] = remedy.command.as_ref()?.words() else { return None };
     if (verb.as_str(), kind.as_str()) != ("patch", "drainplan") {
@@ -324,41 +330,18 @@ pub fn end_preflight(plan: &str) -> Remedy {
 
 // --- pods ---
 
-/// Returns the field that allows the eviction of a pod with this reason and remedy, and what that costs. Data outside of emptyDir
-/// volumes has no such field.
-fn field_that_evicts((reason, remedy): (Reason, RemedyKind)) -> Option<(&'static str, &'static str)> {
-    match reason {
-        Reason::LocalData if remedy == RemedyKind::EditPlan => {
-            Some(("pods.emptyDir", "this deletes the data in emptyDir volumes"))
-        }
-        Reason::Unmanaged => Some(("pods.unmanaged", "nothing replaces pods without a controller")),
-        _ => None,
-    }
-}
-
-/// Adds the command to the remedy of a waiting pod. `plan` is absent if no edit of it can help.
+/// Adds the command to the remedy of a waiting pod.
 #[must_use]
-pub fn for_pod(
-    remedy: Remedy,
-    reason: Reason,
-    namespace: &str,
-    budgets: &[impl AsRef<str>],
-    plan: Option<&str>,
-) -> Remedy {
+pub fn for_pod(remedy: Remedy, reason: Reason, namespace: &str, budgets: &[impl AsRef<str>]) -> Remedy {
     let is_correctable = matches!(reason, Reason::BudgetNeverAllows | Reason::BudgetCountsNone);
-    match plan.zip(field_that_evicts((reason, remedy.kind))) {
-        Some((plan, (field, _))) => set(plan, &remedy.text, field, json!("Evict")),
-        None if is_correctable && remedy.kind == RemedyKind::EditBudget => {
-            // No name may become a flag.
-            let word = |name: &str| {
-                if name.starts_with('-') { format!("{namespace}/{name}") } else { name.to_owned() }
-            };
-            let names: Vec<String> = budgets.iter().map(|name| word(name.as_ref())).collect();
-            remedy.by(Command::drainplan(["doctor", "--fix", "-n", namespace])
-                .and(names.iter().map(String::as_str)))
-        }
-        None => remedy,
+    if !is_correctable || remedy.kind != RemedyKind::EditBudget {
+        return remedy;
     }
+    // No name may become a flag.
+    let word =
+        |name: &str| if name.starts_with('-') { format!("{namespace}/{name}") } else { name.to_owned() };
+    let names: Vec<String> = budgets.iter().map(|name| word(name.as_ref())).collect();
+    remedy.by(Command::drainplan(["doctor", "--fix", "-n", namespace]).and(names.iter().map(String::as_str)))
 }
 
 #[must_use]

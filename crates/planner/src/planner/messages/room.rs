@@ -40,6 +40,18 @@ pub fn no_room_for_good(Shortage { pod, lack }: &Shortage, is_deleted: bool) -> 
     )
 }
 
+/// An empty node waits for the node that an autoscaler was expected to add. `pod` is absent until it is created.
+pub fn awaits_new_node(pod: Option<&Pod>) -> Message {
+    let awaited = match pod {
+        Some(pod) => format!("pod {}/{} has no node yet", pod.namespace, pod.name),
+        None => "a replacement is not created yet".to_owned(),
+    };
+    let remedy =
+        "check that the autoscaler runs, and that the node group is below its maximum size, or add a node";
+    Message::from(format!("the drain has counted on a new node from the autoscaler, and {awaited}"))
+        .with(Remedy::other(remedy))
+}
+
 /// Returns why a pod finds no node, and what helps beside a new one.
 fn cause(lack: &Lack) -> (String, &'static str) {
     match lack {

@@ -1,7 +1,8 @@
 //! Sentences about pods whose replacement starts first.
 
+use crate::api::words::list;
 use crate::api::{Message, compose};
-use crate::cluster::Pod;
+use crate::explain::PodLoss;
 use crate::memory::Setback;
 use crate::planner::decision::pod_patch::MoveEnd;
 
@@ -12,11 +13,15 @@ pub const NOT_TAKEN: &str = "Karpenter has not begun within 10 minutes; its Even
 pub const NO_REMOVAL_IN_SERVICE: &str = "no eviction can succeed, and a ReplicaSet removes the pod only from a cordoned node, so cordon the drifted node";
 pub const NO_REMOVAL_WITH_DATA: &str = "no eviction can succeed, and the deletion of the pod would lose local data, which unblock --delete-emptydir-data allows";
 
-/// A pod asks tools to leave it alone.
-pub fn protected_from_move(pod: &Pod) -> String {
-    match &pod.protection {
-        Some(protection) => format!("the pod is protected by {}", protection.annotation),
-        None => "a label of the pod keeps drains from evicting it".to_owned(),
+/// A helper may not let a pod go, because of these losses or because of its label.
+pub fn kept_from_move(refused: &[PodLoss]) -> String {
+    match refused.last() {
+        Some(PodLoss::Protected(annotation)) => format!("the pod is protected by {annotation}"),
+        Some(PodLoss::NodeData(volumes)) => format!(
+            "the replacement would not get the data in {}, and only unblock --delete-emptydir-data allows that loss",
+            list(volumes)
+        ),
+        _ => "a label of the pod keeps drains from evicting it".to_owned(),
     }
 }
 

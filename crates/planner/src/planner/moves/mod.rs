@@ -3,6 +3,7 @@
 pub mod balanced_pods;
 pub mod deadline;
 pub mod last_pods;
+pub mod node_by_node;
 pub mod operators;
 pub mod owners;
 pub mod recreated_owners;

@@ -71,7 +71,7 @@ fn policy_after_limits(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) ->
     let over = draft.policy.rules.iter().filter(|rule| is_over(rule)).count();
     let mut policy = (over > 0).then(|| draft.policy.clone())?;
     for rule in policy.rules.iter_mut().filter(|rule| is_over(rule)) {
-        rule.action = PodAction::Evict;
+        rule.action = Some(PodAction::Evict);
     }
     Some(policy)
 }

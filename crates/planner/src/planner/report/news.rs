@@ -8,9 +8,9 @@ use super::notice::{Notice, done_nodes, end_of_run, start_of_run};
 use super::problems::of_ended_run;
 use super::{events, usual_impact};
 use crate::api::{
-    DrainPlan, DrainPlanStatus, ImpactKind, NeedState, NodeNeed, NodePhase, NodeReason, NodeStatus,
-    PlanPhase, Problem, ProblemReason, ProblemSeverity, ReportedProblem, StallReason, StopEnd, StoppingNode,
-    WarningReason, after,
+    DrainPlan, DrainPlanStatus, NeedState, NodeNeed, NodePhase, NodeReason, NodeStatus, PlanPhase, Problem,
+    ProblemReason, ProblemSeverity, ReportedProblem, StallReason, StopEnd, StoppingNode, WarningReason,
+    after,
 };
 use crate::planner::decision::event::PlanEvent;
 use crate::planner::messages;
@@ -213,7 +213,7 @@ fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, changes: &[Change<'_>]
     candidates.extend(about_worse_nodes(plan, status, changes));
     candidates.extend(about_repaired_nodes(plan, status));
     candidates.extend(about_workloads(status));
-    candidates.extend(about_next_run(plan, status));
+    candidates.extend(about_next_run(status));
     candidates
 }
 
@@ -327,14 +327,10 @@ fn would_block(status: &DrainPlanStatus) -> impl Iterator<Item = String> {
 }
 
 /// Returns what the rehearsal has found. Each further cause of blocked nodes is news.
-fn about_next_run(plan: &DrainPlan, status: &DrainPlanStatus) -> Vec<Candidate> {
+fn about_next_run(status: &DrainPlanStatus) -> Vec<Candidate> {
     let mut candidates = Vec::new();
     let warnings = status.warnings.iter().filter(|warning| warning.is_of_rehearsal());
-    // The preview also lists the emptyDir volumes that the plan does not delete yet.
-    let deletes_data = plan.spec.pods.as_ref().is_some_and(|pods| !pods.keeps_empty_dirs());
-    let impact =
-        status.impact.iter().filter(|it| deletes_data || it.reason != ImpactKind::DataDeleted.as_str());
-    for warning in warnings.chain(impact) {
+    for warning in warnings.chain(&status.impact) {
         let mut told: Vec<Problem> = with_reason(status, &warning.reason).cloned().collect();
         if told.is_empty() {
             continue;

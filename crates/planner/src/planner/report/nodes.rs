@@ -224,8 +224,8 @@ impl<'a> Audit<'a> {
         }
         let author =
             self.all.into_iter().flatten().find(|plan| plan.metadata.name.as_ref() == Some(&failure.plan));
-        let way_back = author
-            .map_or_else(|| remedies::uncordon(&node.name), |plan| remedies::retry_run(plan, false, &[]));
+        let way_back =
+            author.map_or_else(|| remedies::uncordon(&node.name), |plan| remedies::retry_run(plan, false));
         let message =
             compose!("the maintenance failed ({})", failure.cause).with(remedies::look_at_node(&node.name));
         Some(Blocker::new("NeedsRepair", message.with(way_back)))

@@ -14,11 +14,11 @@ use super::counts::{self, number};
 use super::{blockers, columns, conditions, history, problems, size_limit};
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, Message, Needs, NodePhase, NodeReason, NodeStage,
-    NodeStatus, PlanPhase, Problem, ProblemReason, Problems, Reason, StallReason, WaitingFor, WaitingPod,
+    NodeStatus, PlanPhase, Problem, ProblemReason, Problems, StallReason, WaitingFor, WaitingPod,
     WarningReason, compose, condition, names,
 };
 use crate::cluster::Text;
-use crate::explain::Wait;
+use crate::explain::{PodLoss, Wait};
 use crate::memory::ExpectedCourse;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
@@ -508,10 +508,11 @@ fn list_waiting(
         .sort_by_key(|(since, judged, ..)| (judged.rank(), *since, &judged.pod.namespace, &judged.pod.name));
     let all = waiting.len();
     if node.phase == NodePhase::Pending {
-        // Most pods of a cluster may have an emptyDir, and one change of the plan frees them all.
+        // Most pods of a cluster may have an emptyDir, and their problem names the command that lists them all.
         let mut seen = false;
-        waiting.retain(|(_, _, wait, _)| {
-            wait.reason != Reason::LocalData || wait.is_for_own_data() || !std::mem::replace(&mut seen, true)
+        waiting.retain(|(_, judged, ..)| {
+            !matches!(judged.judgement.refused[..], [PodLoss::EmptyDir(_)])
+                || !std::mem::replace(&mut seen, true)
         });
     }
     let listed = waiting.len().min(MAX_WAITING_OF_NODE).min(*space);

@@ -23,6 +23,7 @@ use crate::planner::draft::node_health::NodeHealth;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::pods::deletions;
 use crate::planner::pods::impact::workload_name;
+use crate::planner::pods::refused_losses::RefusedLosses;
 use crate::planner::stored::plan_state::KnownPlan;
 use crate::planner::warnings::set_up;
 use crate::planner::{gates, messages};
@@ -205,12 +206,13 @@ fn obstacles(
         let pod = &judged.pod;
         let budgets: Vec<&str> = wait.budgets.iter().map(AsRef::as_ref).collect();
         let cause = messages::cause(wait.reason.as_str(), &pod.namespace, &budgets);
-        if found.iter().all(|other| other.cause != cause)
-            && counts(&cause, !is_lasting && is_being_moved(ctx, judged))
-        {
+        let refused = (!judged.judgement.refused.is_empty()).then(|| Arc::clone(pod));
+        if let Some(known) = found.iter_mut().find(|other| other.cause == cause) {
+            known.refused.extend(refused);
+        } else if counts(&cause, !is_lasting && is_being_moved(ctx, judged)) {
             let workload = workload_name(ctx.cluster, pod);
-            let problem = messages::would_stay(trial.name(), &pod.namespace, &workload, wait);
-            found.push(Obstacle { cause, workload, problem });
+            let problem = messages::would_stay(&pod.namespace, &workload, wait);
+            found.push(Obstacle { cause, workload, problem, refused: Vec::from_iter(refused) });
         }
     }
     for obstacle in
@@ -244,8 +246,9 @@ fn at_minimum(trial: &PlanDraft<'_>, ctx: &Context<'_>, judged: &JudgedPod) -> O
     let workload = workload_name(ctx.cluster, pod);
     Some(Obstacle {
         cause: messages::cause(wait.reason.as_str(), &pod.namespace, &budgets),
-        problem: messages::would_stay(trial.name(), &pod.namespace, &workload, &wait),
+        problem: messages::would_stay(&pod.namespace, &workload, &wait),
         workload,
+        refused: Vec::new(),
     })
 }
 
@@ -253,7 +256,8 @@ fn of_hold(name: &Text, hold: &Hold) -> Obstacle {
     let cause = hold.reason.as_str();
     let is_of_node = matches!(hold.scope, Scope::Unavailable | Scope::Node);
     let message = if is_of_node { messages::of_nodes(&[name], &hold.message) } else { hold.message.clone() };
-    Obstacle { cause: cause.to_owned(), workload: String::new(), problem: Problem::error(cause, message) }
+    let problem = Problem::error(cause, message);
+    Obstacle { cause: cause.to_owned(), workload: String::new(), problem, refused: Vec::new() }
 }
 
 /// Returns a pod as it would be judged when the pods before it have left.
@@ -297,7 +301,13 @@ fn is_being_moved(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
 /// Returns the result of a pass over these nodes.
 fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, nodes: &[Text]) -> Foreseen {
     let (causes, mut blockers): (Vec<&str>, Vec<Problem>) = by_cause(&known.blocked).into_iter().unzip();
-    for blocker in &mut blockers {
+    for (cause, blocker) in causes.iter().zip(&mut blockers).take(MAX_CAUSES) {
+        let mut refused = RefusedLosses::default();
+        let obstacles = known.blocked.values().flatten().filter(|obstacle| obstacle.cause == *cause);
+        for pod in obstacles.flat_map(|obstacle| &obstacle.refused) {
+            refused.add(ctx.cluster, pod, &ctx.explainer.refused_losses(pod, &draft.policy));
+        }
+        refused.add_rules_to(&mut blocker.message, ctx.cluster, draft.name());
         messages::remedies::for_manager(draft.plan, blocker);
     }
     let mut foreseen = Foreseen {

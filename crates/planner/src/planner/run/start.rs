@@ -1,5 +1,6 @@
 //! Starts pending nodes, and explains why the others are not started.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
@@ -116,7 +117,7 @@ fn adopt_taken_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
             && in_progress(draft).count() < DrainPlanSpec::MAX_CONCURRENT_NODES
         {
             draft.pods.insert(node.name.clone(), judge::pods_of(node, ctx, draft));
-            start(draft, ctx, node);
+            start(draft, ctx, node, BTreeMap::new());
         }
     }
 }
@@ -198,10 +199,11 @@ fn start_candidates<'c>(
             draft.waiting.holds.insert(node.name.clone(), hold);
         } else if has_slot && is_known(draft, ctx, &node.name) {
             free -= 1;
+            let awaited = round.lasting_room.awaited_pods(draft, ctx, &node);
             let room = round.count_start(draft, ctx, &node);
             draft.state.predictions = room.predictions;
             draft.state.warn_of(room.warning);
-            start(draft, ctx, &node);
+            start(draft, ctx, &node, awaited);
             continue;
         } else if has_slot {
             round.is_incomplete = true;
@@ -233,7 +235,7 @@ fn is_known(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool {
         && deletions::is_complete(draft, ctx, node)
 }
 
-fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
+fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node, awaited_pods: BTreeMap<String, i32>) {
     draft.waiting.holds.remove(&node.name);
     let mut state = NodeState::pending(&node.uid);
     let has_signal_returned = signal::has_returned(draft, node);
@@ -256,6 +258,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     }
     state.unused_attachments = volumes::unused_names(&draft.plan.spec, ctx.cluster, node);
     operators::begin(draft, ctx, node, &mut state);
+    state.maintenance.awaited_pods = awaited_pods;
     state.awaiting_room = stranded::first_budgets(draft, ctx, node);
     if let Some(pods) = draft.pods.get(&node.name) {
         returning_pods::begin(ctx.now, &mut state, pods);

@@ -567,7 +567,7 @@ fn no_node_stores_a_replacement() {
 
 #[test]
 fn a_node_with_host_data_keeps_its_hold_until_a_rule_gives_the_data_up() {
-    for (pods, in_progress) in [(json!({}), "b"), (json!({"rules": [{"action": "Evict"}]}), "a")] {
+    for (pods, in_progress) in [(json!({}), "b"), (json!({"rules": [{"allow": ["NodeData"]}]}), "a")] {
         let mut world = pool(&json!({"pods": pods})).service("db", &["a"], None);
         world.set_pod("db-0", |pod| {
             pod.local_volumes = [LocalVolume::named("data", LocalKind::HostPath)].into();
@@ -578,6 +578,37 @@ fn a_node_with_host_data_keeps_its_hold_until_a_rule_gives_the_data_up() {
             (world.in_progress(), world.held().contains(&"a")),
             (vec![in_progress], in_progress == "b")
         );
+    }
+}
+
+#[test]
+fn each_loss_keeps_the_hold_until_a_rule_or_a_setting_allows_it() {
+    let settings = json!({"emptyDir": "Evict", "unmanaged": "Evict", "protected": "Ignore"});
+    for (loss, edit) in super::consent::LOSSES {
+        let by_rule = json!({"rules": [{"allow": [loss]}]});
+        for (pods, is_held) in [(json!({}), true), (by_rule, false), (settings.clone(), loss == "NodeData")] {
+            let mut world = pool(&json!({"pods": pods})).service("db", &["a"], None);
+            world.set_pod("db-0", edit);
+            world.run(None);
+            assert_eq!(world.held().contains(&"a"), is_held, "{loss}: {pods}");
+        }
+    }
+}
+
+#[test]
+fn a_node_with_host_data_has_its_hold_before_it_drifts() {
+    for (pods, held) in [(json!({}), vec!["a"]), (json!({"rules": [{"allow": ["NodeData"]}]}), vec![])] {
+        let mut world = pool(&json!({"pods": pods})).service("db", &["a"], None).service("web", &["b"], None);
+        world.drift(&[]);
+        world.set_pod("db-0", |pod| pod.local_volumes = super::losses::host_data());
+        world.set_pod("web-0", |pod| pod.local_volumes = empty_dirs(&["tmp"]));
+        world.run(None);
+        assert_eq!(world.held(), held);
+        world.set_pod("db-0", |pod| pod.node = Some("c".into()));
+        world.run(None);
+        assert!(!world.held().contains(&"a"));
+        world.delete_plan_now("p");
+        assert!(world.held().is_empty());
     }
 }
 

@@ -1,4 +1,4 @@
-//! The last Ready pod of a workload stays while a replacement has failed.
+//! The last Ready pod of a workload stays while a replacement has failed, or is slow.
 
 use super::rehearsal::weekly;
 use super::*;
@@ -7,7 +7,11 @@ use crate::cluster::{ContainerTrouble, Placement, Resources, Running};
 
 /// Both pods of `web` ran on `a`. The first one is evicted, and has no replacement yet.
 fn half_drained() -> World {
-    let spec = over(&["a"], &json!({"pods": {"unbudgeted": "OneAtATime"}, "timeouts": {"node": "30m"}}));
+    half_drained_with(&json!({"unbudgeted": "OneAtATime"}))
+}
+
+fn half_drained_with(pods: &Value) -> World {
+    let spec = over(&["a"], &json!({"pods": pods, "timeouts": {"node": "30m"}}));
     let mut world = World::new().node("a").node("b").service("web", &["a", "a"], None).plan("p", &spec);
     world.run(None);
     assert_eq!(world.evicted, ["web-0"]);
@@ -33,6 +37,7 @@ fn a_failed_replacement_keeps_it_until_the_deadline_of_the_node() {
         (crash, "CrashLoopBackOff"),
         (pull, "ImagePullBackOff"),
         (|_| {}, "no replacement is created"),
+        (|world| world.cluster.apply_pod(replacement(world, None)), "web-new on b is not Ready"),
     ];
     for (fail, cause) in failures {
         let mut world = half_drained();
@@ -63,14 +68,26 @@ fn a_replacement_between_two_crashes_does_not_count_as_ready() {
 }
 
 #[test]
-fn it_leaves_when_the_replacement_works_or_only_needs_time_or_a_node() {
+fn it_leaves_when_the_replacement_works_or_needs_its_node() {
     let ready = |_: &World| pod("web-new", "web", Some("b"));
-    let slow = |world: &World| replacement(world, None);
-    for new in [ready, slow, pending] {
+    for new in [ready, pending] {
         let mut world = half_drained();
         world.cluster.apply_pod(new(&world));
         world.after(120);
         assert_eq!(world.evicted, ["web-0", "web-1"]);
+    }
+}
+
+#[test]
+fn only_a_written_wait_lets_it_leave_before_a_slow_replacement() {
+    for (pods, evictions) in [(json!({}), 1), (json!({"unbudgetedWait": "2m"}), 2)] {
+        let mut world = half_drained_with(&pods);
+        world.cluster.apply_pod(replacement(&world, None));
+        world.after(300);
+        assert_eq!((world.evicted.len(), world.errors()), (evictions, String::new()));
+        world.set_pod("web-new", |pod| pod.ready = true);
+        world.run(None);
+        assert_eq!(world.evicted.len(), 2);
     }
 }
 

@@ -6,16 +6,16 @@ use super::running_jobs::{backup, pods_of_chart};
 use super::*;
 use crate::cluster::{Job, NODE_POOL, NodeTerm, PersistentVolume, Placement, Taint};
 
-fn host_data() -> Arc<[LocalVolume]> {
+pub fn host_data() -> Arc<[LocalVolume]> {
     [LocalVolume::named("data", LocalKind::HostPath)].into()
 }
 
 /// Node `a` has the only pod of `db`. The plan has not begun.
-fn with_database(changes: &Value) -> World {
+pub fn with_database(changes: &Value) -> World {
     World::new().node("a").node("b").service("db", &["a"], None).plan("p", &over(&["a"], changes))
 }
 
-fn evicted(mut world: World) -> Vec<String> {
+pub fn evicted(mut world: World) -> Vec<String> {
     world.run(Some("b"));
     world.evicted
 }
@@ -36,13 +36,15 @@ fn selecting(key: &str, value: &str) -> impl Fn(&mut Pod) {
 }
 
 #[test]
-fn only_a_rule_with_evict_gives_up_host_data() {
+fn only_a_rule_that_allows_it_gives_up_host_data() {
     let waits = json!({"rules": [{"action": "AwaitCompletion", "atMost": "1s"}]});
     for (pods, is_evicted) in [
         (json!({}), false),
         (json!({"emptyDir": "Evict"}), false),
         (waits, false),
-        (json!({"rules": [{"action": "Evict"}]}), true),
+        (json!({"rules": [{"action": "Evict", "order": 10}]}), false),
+        (json!({"rules": [{"allow": ["EmptyDir", "Unmanaged", "Protected"]}]}), false),
+        (json!({"rules": [{"allow": ["NodeData"]}]}), true),
     ] {
         let mut world = with_database(&json!({"pods": pods}));
         world.set_pod("db-0", |pod| pod.local_volumes = host_data());
@@ -69,6 +71,10 @@ fn host_data_is_safe_on_the_only_node_that_its_pod_can_use() {
     assert_eq!(evicted(world(reboot.clone(), "slow")), ["db-0"]);
     assert!(evicted(world(reboot.clone(), "fast")).is_empty());
     assert!(evicted(world(json!({"waitFor": "Deletion"}), "slow")).is_empty());
+    assert!(
+        evicted(world(json!({"then": "KeepCordoned"}), "slow")).is_empty(),
+        "the next node may have the label"
+    );
 
     let mut growing = world(reboot, "slow");
     growing.add_label("a", NODE_POOL, "default");
@@ -94,20 +100,6 @@ fn the_logs_and_programs_of_rook_block_no_reboot() {
         (pod.labels, pod.local_volumes) = (pod.labels.with("rook_cluster", Some("rook-ceph")), host_data());
     });
     assert_eq!(evicted(world), ["db-0"]);
-}
-
-#[test]
-fn a_preview_lists_each_empty_dir_with_its_path_before_and_after_the_consent() {
-    for (pods, summary) in [(json!({}), "would delete"), (json!({"emptyDir": "Evict"}), "will be deleted")] {
-        let mut world =
-            with_database(&json!({"pods": pods, "preflightOnly": true})).service("web", &["a"], None);
-        world.set_pod("db-0", |pod| pod.local_volumes = empty_dirs(&["tmp", "prometheus"]));
-        world.run(None);
-        let problems = world.status("p").problems();
-        let listed = problems.iter().find(|problem| problem.reason == "DataDeleted").unwrap();
-        assert_eq!(listed.objects, ["ReplicaSet shop/db (/prometheus, /tmp)"]);
-        assert!(listed.summary.contains(summary), "{}", listed.summary);
-    }
 }
 
 pub fn job(retries_left: Option<u32>) -> Job {
@@ -286,19 +278,54 @@ fn karpenter_brings_room_only_for_pods_that_its_nodes_would_take() {
     }
 }
 
+/// Node `b` is full, and cluster-autoscaler has shown itself. The plan drains these nodes.
+fn beside_autoscaler(nodes: &[&str], changes: &Value) -> World {
+    let mut world = fleet(&[("a", 2, &[1]), ("b", 2, &[2])]).plan("p", &over(nodes, changes));
+    let key = "DeletionCandidateOfClusterAutoscaler".into();
+    let taint = Taint { key, value: "1".into(), effect: "PreferNoSchedule".into() };
+    world.set_node("b", |node| node.taints.push(taint));
+    world
+}
+
 #[test]
 fn a_pool_of_gke_or_aks_brings_room_only_if_its_autoscaler_has_shown_itself() {
     for pool in ["cloud.google.com/gke-nodepool", "kubernetes.azure.com/agentpool"] {
         for is_seen in [false, true] {
-            let spec = over(&["a"], &json!({"afterDrain": {"then": "KeepCordoned"}}));
-            let mut world = World::new().node("a").service("web", &["a"], None).plan("p", &spec);
-            world.add_label("a", pool, "apps");
-            if is_seen {
-                let key = "DeletionCandidateOfClusterAutoscaler".into();
-                let taint = Taint { key, value: "1".into(), effect: "PreferNoSchedule".into() };
-                world.set_node("a", |node| node.taints.push(taint));
+            let mut world = beside_autoscaler(&["a"], &json!({"afterDrain": {"then": "KeepCordoned"}}));
+            world.add_label("b", pool, "apps");
+            if !is_seen {
+                world.set_node("b", |node| node.taints.clear());
             }
-            assert_eq!(!evicted(world).is_empty(), is_seen, "{pool}");
+            assert_eq!(started(world), usize::from(is_seen), "{pool}");
+        }
+    }
+}
+
+#[test]
+fn an_autoscaler_brings_no_room_like_a_node_that_the_plan_takes_too() {
+    assert_eq!(started(beside_autoscaler(&["a", "b"], &json!({"afterDrain": {"then": "KeepCordoned"}}))), 0);
+}
+
+#[test]
+fn a_node_that_has_counted_on_an_autoscaler_is_given_back_unless_its_pods_get_a_node() {
+    for after_drain in [json!({"then": "KeepCordoned"}), json!({"then": null, "waitFor": "Deletion"})] {
+        for gets_node in [false, true] {
+            let mut world =
+                beside_autoscaler(&["a"], &json!({"afterDrain": after_drain, "timeouts": {"node": "5m"}}));
+            let old = Pod::clone(world.cluster.pods_on("a").next().unwrap());
+            world.run(None);
+            let new = Pod { name: "new".into(), uid: "new".into(), node: None, ready: false, ..old };
+            world.cluster.apply_pod(new.clone());
+            world.after(299);
+            assert_eq!(world.state("a"), "Draining AwaitingCapacity");
+            assert!(!world.announced("a"));
+            if gets_node {
+                world.set_node("c", |_| {});
+                world.cluster.apply_pod(Pod { node: Some("c".into()), ..new });
+                world.run(None);
+            }
+            world.after(1);
+            assert_eq!((world.cordoned("a"), world.state("a") == "Failed TimedOut"), (gets_node, !gets_node));
         }
     }
 }

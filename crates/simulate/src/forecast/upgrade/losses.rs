@@ -3,12 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use jiff::Timestamp;
+
 use super::objects::{ObjectName, PoolProblem};
 use super::pool::Pool;
 use crate::api::words::{list, plural};
-use crate::api::{ImpactKind, Message, Problem, Remedy};
+use crate::api::{ImpactKind, Loss, Message, NodeFate, Problem, Remedy};
 use crate::cluster::{Cluster, Node, PersistentVolume, Pod, Text};
-use crate::explain::data_left_behind;
+use crate::explain::losses::losses;
+use crate::explain::{Clock, PodLoss};
 use crate::scheduler::is_local_to;
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
@@ -42,13 +45,12 @@ impl<'c> LocalVolumes<'c> {
     }
 
     /// Returns one error for each workload with data on the nodes of a pool, and one for each claim that no moving pod uses.
-    pub fn problems(&self, cluster: &Cluster, pool: &Pool<'_>) -> Vec<PoolProblem> {
+    pub fn problems(&self, cluster: &Cluster, pool: &Pool<'_>, now: Timestamp) -> Vec<PoolProblem> {
         let mut found: BTreeMap<ObjectName, (BTreeSet<String>, BTreeSet<&Text>)> = BTreeMap::new();
         for node in &pool.nodes {
-            let pods = cluster.pods_on(&node.name).filter(|pod| !pod.finished());
-            let of_pods = pods.filter_map(|pod| {
-                let volumes = data_left_behind(cluster, pod, true);
-                (!volumes.is_empty()).then(|| (ObjectName::of_workload(cluster, pod), volumes))
+            let of_pods = on_node(cluster, node, now).filter_map(|(pod, loss)| match loss {
+                PodLoss::NodeData(volumes) => Some((ObjectName::of_workload(cluster, pod), volumes)),
+                _ => None,
             });
             let others = self.0.get(&node.name).into_iter().flatten().filter_map(|volume| {
                 let claim = volume.claim.as_ref()?;
@@ -91,4 +93,33 @@ impl<'c> LocalVolumes<'c> {
         };
         found.into_iter().map(describe).collect()
     }
+}
+
+/// Returns what the pods of a node lose with it.
+fn on_node<'c>(
+    cluster: &'c Cluster,
+    node: &'c Node,
+    now: Timestamp,
+) -> impl Iterator<Item = (&'c Pod, PodLoss)> {
+    let clock = Clock::new(now);
+    cluster.pods_on(&node.name).flat_map(move |pod| {
+        losses(cluster, pod, true, NodeFate::Deleted, &clock).into_iter().map(move |loss| (&**pod, loss))
+    })
+}
+
+/// Returns one note for each workload whose emptyDir volumes the upgrade of a pool deletes. No provider asks first, and most such volumes
+/// are caches, so these notes change no verdict.
+pub fn deleted_empty_dirs(cluster: &Cluster, pool: &Pool<'_>, now: Timestamp) -> Vec<PoolProblem> {
+    let mut found: BTreeMap<ObjectName, BTreeSet<String>> = BTreeMap::new();
+    let all = pool.nodes.iter().flat_map(|node| on_node(cluster, node, now));
+    for (pod, loss) in all.filter(|(_, loss)| loss.kind() == Loss::EmptyDir) {
+        let paths = found.entry(ObjectName::of_workload(cluster, pod)).or_default();
+        paths.extend(loss.details().into_iter().map(str::to_owned));
+    }
+    let describe = |(workload, paths): (ObjectName, BTreeSet<String>)| {
+        let paths = Vec::from_iter(paths).join(", ");
+        let text = format!("{workload} would lose the data in its emptyDir volumes: {paths}");
+        PoolProblem::new(workload, Problem::info(ImpactKind::DataDeleted, text))
+    };
+    found.into_iter().map(describe).collect()
 }

@@ -190,6 +190,8 @@ impl PoolForecast {
 pub fn together(problems: &Listed<'_>) -> Vec<Problem> {
     let is_pause = |it: &&PoolProblem| it.shared.as_ref().is_some_and(|shared| shared.is_pause);
     let (pauses, others): (Vec<_>, Vec<_>) = problems.iter().map(|(_, it)| *it).partition(is_pause);
+    let (empty_dirs, others): (Vec<_>, Vec<_>) =
+        others.into_iter().partition(|it| it.has(ImpactKind::DataDeleted));
     let mut groups: Vec<Vec<&PoolProblem>> = Vec::new();
     let mut places = BTreeMap::new();
     for problem in others {
@@ -225,5 +227,11 @@ pub fn together(problems: &Listed<'_>) -> Vec<Problem> {
         );
         Problem::info(ImpactKind::WorkloadDown, text)
     });
-    groups.iter().filter_map(tell).chain(pauses).collect()
+    let empty_dirs = (!empty_dirs.is_empty()).then(|| {
+        let workloads = count(empty_dirs.len(), "workload");
+        let text =
+            format!("The upgrade deletes the data in the emptyDir volumes of {workloads}; --all lists them");
+        Problem::info(ImpactKind::DataDeleted, text)
+    });
+    groups.iter().filter_map(tell).chain(pauses).chain(empty_dirs).collect()
 }

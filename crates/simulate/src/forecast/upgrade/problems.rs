@@ -98,7 +98,7 @@ impl Writer<'_> {
             );
             return Problem::error(wait.reason, Message::from(text).with(empty_first()));
         }
-        let remedy = remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets, None);
+        let remedy = remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets);
         Problem::error(wait.reason, wait.message.clone().with(remedy))
     }
 

@@ -92,7 +92,7 @@ fn stuck_drains(writer: &Writer<'_>, moving: &[&Arc<Pod>]) -> Vec<PoolProblem> {
         let wait = causes::lasting_wait(cluster, pod, writer.now)
             .filter(|wait| wait.outlook == Outlook::NeverClears)?;
         let object = ObjectName::of_budget(&key);
-        let remedy = remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets, None);
+        let remedy = remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets);
         let problem = Problem::warning(wait.reason, wait.message.with(remedy));
         Some(PoolProblem::new(
             object.clone(),

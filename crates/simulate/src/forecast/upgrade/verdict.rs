@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::cases::{self, Cases};
 use super::course::Course;
-use super::losses::LocalVolumes;
+use super::losses::{LocalVolumes, deleted_empty_dirs};
 use super::objects::PoolProblem;
 use super::pool::{Pool, UpgradeQuestion};
 use super::problems::Writer;
@@ -33,7 +33,7 @@ pub fn of_pool(
     let (question, cluster) = (simulator.question, Arc::clone(&simulator.before));
     let mut unknown = unknown(question, pool);
     if pool.settings.as_ref().is_some_and(|settings| settings.strategy.is_err()) {
-        unknown.problems = volumes.problems(&cluster, pool);
+        unknown.problems = volumes.problems(&cluster, pool, question.now);
         return Ok((unknown, 0));
     }
     let cases = Cases::of(simulator, pool, &[])?;
@@ -44,7 +44,7 @@ pub fn of_pool(
     let writer =
         Writer { cluster: &cluster, now: question.now, pool, faster, is_helped: simulator.helper.is_some() };
 
-    let mut problems = volumes.problems(&cluster, pool);
+    let mut problems = volumes.problems(&cluster, pool, question.now);
     let is_deleted = |node: &&NodeUpgrade| matches!(node.result, NodeResult::Replaced | NodeResult::Forced);
     let with_data = course
         .nodes
@@ -60,6 +60,7 @@ pub fn of_pool(
     let (mut nodes, failure) = until_failure(course, pool);
     problems.extend(risks::at_minimum(&writer, false));
     problems.extend(impact::problems(course, course.result() != Verdict::Fails));
+    problems.extend(deleted_empty_dirs(&cluster, pool, question.now));
     let stranded = course.stranded.len();
     let (result, summary) = match course.result() {
         _ if with_data > 0 => (Verdict::LosesData, format!("loses the data on {}", count(with_data, "node"))),

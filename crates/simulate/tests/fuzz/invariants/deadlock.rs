@@ -150,7 +150,7 @@ fn drains(plan: &DrainPlan, node: &Node) -> bool {
 fn replacements<'w>(world: &'w World, pod: &'w Pod) -> Vec<&'w Pod> {
     let cluster = world.store().cluster();
     let plain = pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "ReplicaSet")
-        && !pod.has_empty_dir()
+        && pod.empty_dirs().next().is_none()
         && pod.placement.as_ref().is_none_or(|of| of.tolerations.is_empty() && of.apart.is_empty());
     let mut budgets = cluster.budgets_of(pod);
     let (Some(budget), None) = (budgets.next(), budgets.next()) else { return Vec::new() };

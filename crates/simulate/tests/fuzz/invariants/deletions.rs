@@ -61,7 +61,7 @@ impl Deletions {
             format!("{} is deleted on {node}, and no status says so", pod.uid)
         })?;
         let may = (pod.owner.is_some() || recently(unmanaged.as_ref()))
-            && (!pod.has_empty_dir() || recently(local.as_ref()));
+            && (pod.empty_dirs().next().is_none() || recently(local.as_ref()));
         hold(REFUSED, may && !pod.mirror, || format!("{} is deleted, and no plan evicts such pods", pod.uid))
     }
 

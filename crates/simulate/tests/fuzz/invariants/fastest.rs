@@ -81,7 +81,7 @@ pub fn capacity(cluster: &Cluster, plan: &DrainPlan, status: &DrainPlanStatus, n
             && is_replica
             && pod.ready
             && !pod.terminating()
-            && !pod.has_empty_dir()
+            && pod.empty_dirs().next().is_none()
             && pod.protection.is_none()
     };
     let free = |node: &Node| {

@@ -165,7 +165,7 @@ fn one_domain(world: &World, plan: &DrainPlan, new: &[&str]) -> Verdict {
 fn has_pods(cluster: &Cluster, plan: &DrainPlan, node: &str, such: impl Fn(&Pod) -> bool) -> bool {
     let of = |pod: &Pod| {
         let kind = pod.owner.as_ref().map_or("", |owner| &*owner.kind);
-        kind == "ReplicaSet" && !pod.terminating() && !pod.finished() && !pod.has_empty_dir()
+        kind == "ReplicaSet" && !pod.terminating() && !pod.finished() && pod.empty_dirs().next().is_none()
     };
     plan.spec.pod_policy().rules.is_empty() && cluster.pods_on(node).any(|pod| of(pod) && such(pod))
 }

@@ -286,5 +286,5 @@ pub fn has_action(world: &World, pod: &Pod, action: PodAction) -> bool {
         selector.and_then(|selector| selector.match_labels.get("app")).map(String::as_str) == app
     };
     let mut policies = world.store().plans().map(|plan| plan.spec.pod_policy());
-    policies.any(|policy| policy.rules.iter().find(of).is_some_and(|rule| rule.action == action))
+    policies.any(|policy| policy.rules.iter().find(of).is_some_and(|rule| rule.action == Some(action)))
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use jiff::SignedDuration;
 
-use crate::api::{EventReason, PodPolicy};
+use crate::api::{EventReason, Loss, PodPolicy, PodRule};
 use crate::cluster::{Cluster, Node, Pod, Text};
 use crate::explain::{Clock, Explainer, Need, Owners};
 use crate::memory::{Attempts, Place};
@@ -64,7 +64,11 @@ impl Wanted<'_, '_> {
 
 impl<'s, 'a> Scene<'s, 'a> {
     pub fn new(explainer: &'s Explainer<'a>, attempts: &'s Attempts, helper: Option<&'s Helper>) -> Self {
-        let policy = Arc::new(crate::explain::policy_of_helper());
+        let mut policy = crate::explain::policy_of_helper();
+        if helper.is_some_and(|helper| helper.deletes_data) {
+            policy.rules.push(PodRule { allow: vec![Loss::NodeData], ..PodRule::default() });
+        }
+        let policy = Arc::new(policy);
         Self { cluster: explainer.cluster(), clock: explainer.clock(), explainer, attempts, helper, policy }
     }
 

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use jiff::SignedDuration;
 
 use super::scene::{LeavingNode, Report, Scene, Stage, Wanted};
-use crate::api::{Eviction, PodPolicy, after};
+use crate::api::{Eviction, Loss, PodPolicy, after};
 use crate::cluster::{BudgetKey, Pod, Startup, Text};
-use crate::explain::{Need, Owners, Treatment, kept_data};
+use crate::explain::{Need, Owners, PodLoss, Treatment};
 use crate::planner::messages;
 
 /// A pod and its node.
@@ -70,7 +70,7 @@ pub fn movable<'a>(
         return Ok(owners);
     }
     if scene.explainer.treatment(pod, &on.policy) != Treatment::Evict {
-        return Err(messages::protected_from_move(pod));
+        return Err(messages::kept_from_move(&scene.explainer.refused_losses(pod, &on.policy)));
     }
     if need == Need::Removal && on.stage == Stage::Drifted {
         return Err(messages::NO_REMOVAL_IN_SERVICE.to_owned());
@@ -83,9 +83,14 @@ pub fn movable<'a>(
 
 /// Whether the deletion of a pod would cost local data, and nobody has allowed that.
 pub fn has_kept_data(scene: &Scene<'_, '_>, pod: &Pod) -> bool {
-    let policy = PodPolicy { empty_dir: Some(Eviction::IfMarkedSafe), ..PodPolicy::clone(&scene.policy) };
+    let policy = PodPolicy {
+        empty_dir: Some(Eviction::IfMarkedSafe),
+        rules: Vec::new(),
+        ..PodPolicy::clone(&scene.policy)
+    };
+    let is_data = |loss: &PodLoss| matches!(loss.kind(), Loss::EmptyDir | Loss::NodeData);
     !scene.helper.is_some_and(|helper| helper.deletes_data)
-        && !kept_data(scene.cluster, pod, &policy).is_empty()
+        && scene.explainer.refused_losses(pod, &policy).iter().any(is_data)
 }
 
 /// Whether a budget needs more than half of the time limit to let these pods go. Once they have got help, they keep it.

@@ -4,9 +4,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::api::{DrainPlanSpec, Eviction, NodeSignal, Outlook, PodPolicy, Reason};
+use crate::api::{DrainPlanSpec, Loss, NodeSignal, Outlook, PodPolicy, Reason};
 use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy};
-use crate::explain::{Explainer, Treatment, completion_limit, data_left_behind, kept_data};
+use crate::explain::{Explainer, PodLoss, Treatment, completion_limit, losses};
 use crate::planner::decision::input::Settings;
 use crate::planner::pods::moving_pods::nodes_afterwards;
 use crate::planner::pods::stranded::{MAX_NODES, spare_pods};
@@ -92,30 +92,26 @@ impl Drain<'_, '_> {
         self.explainer.treatment(pod, &self.policy) == Treatment::Evict
     }
 
-    /// Whether a pod is evicted, although its replacement may not get the data that it keeps on the node.
-    pub fn leaves_data_behind(&self, pod: &Pod) -> bool {
-        !data_left_behind(self.cluster, pod, self.policy.deletes_nodes).is_empty() && self.may_evict(pod)
+    /// Returns what a pod loses, unless the plan refuses one of its losses and so keeps the pod.
+    pub fn losses(&self, pod: &Pod) -> Vec<PodLoss> {
+        let losses = self.explainer.losses(pod, &self.policy);
+        if losses::refused(self.cluster, pod, &self.policy, losses.clone()).is_empty() {
+            losses
+        } else {
+            Vec::new()
+        }
     }
 
-    /// Whether the emptyDir volumes of a pod are deleted, or would be if the plan allowed that.
-    pub fn concerns_empty_dirs(&self, pod: &Pod) -> bool {
-        if !pod.has_empty_dir() {
-            return false;
-        }
-        let allowing = match self.policy.empty_dir() {
-            Eviction::Refuse => &PodPolicy { empty_dir: Some(Eviction::Evict), ..self.policy.clone() },
-            Eviction::Evict | Eviction::IfMarkedSafe => &self.policy,
-        };
-        self.explainer.treatment(pod, allowing) == Treatment::Evict
-            || (completion_limit(self.cluster, pod, allowing).is_some()
-                && kept_data(self.cluster, pod, allowing).is_empty())
+    /// Whether a pod has a loss of this kind.
+    pub fn loses(&self, pod: &Pod, loss: Loss) -> bool {
+        self.losses(pod).iter().any(|it| it.kind() == loss)
     }
 
     /// Whether a pod that runs to completion is likely to be stopped before its end. One that has outlasted the wait of its rule is.
     pub fn cuts_off(&self, pod: &Pod) -> bool {
         let Some(limit) = completion_limit(self.cluster, pod, &self.policy) else { return self.evicts(pod) };
         let age = self.explainer.now().as_second() - i64::from(pod.running.since);
-        age >= limit.value().as_secs() && !(self.policy.honors_protection() && pod.protection.is_some())
+        age >= limit.value().as_secs() && self.explainer.refused_losses(pod, &self.policy).is_empty()
     }
 
     /// Returns the pods for which only a new node has room, if the scheduler sees the small ones first.

@@ -7,8 +7,8 @@ use jiff::Timestamp;
 
 use self::drain::Drain;
 use crate::api::{DrainPlanSpec, Problem, WaitFor};
-use crate::cluster::{Cluster, Node, Pod, RestartPolicy, System};
-use crate::explain::{Clock, Explainer};
+use crate::cluster::{Cluster, Node, Pod, RestartPolicy, System, Text};
+use crate::explain::{Clock, Explainer, PodLoss};
 use crate::memory::Memory;
 use crate::planner::decision::input::Settings;
 use crate::planner::draft::foreseen::Impact;
@@ -73,7 +73,6 @@ pub fn of_node(
     let is_selected = &matcher(&spec.nodes);
     let drain = Drain { cluster, explainer, spec, settings, policy: spec.pod_policy(), node, is_selected };
     let mut impact = Impact::default();
-    impact.keeps_empty_dirs = drain.policy.keeps_empty_dirs();
     for pod in drain.running_pods() {
         impact.unchecked_systems.extend(unchecked_system(spec, pod));
         if is_under_check(cluster, spec, pod) && drain.may_meet_sibling(pod) {
@@ -82,14 +81,16 @@ pub fn of_node(
         if pod.ready && explainer.would_not_recreate(pod) && drain.evicts(pod) {
             impact.not_recreated.insert(workload_name(cluster, pod));
         }
-        if drain.leaves_data_behind(pod) {
-            impact.leaving_data.insert(workload_name(cluster, pod));
-        }
-        if drain.concerns_empty_dirs(pod) && !is_hook_of_chart(pod) {
-            let paths = pod
-                .empty_dirs()
-                .map(|volume| if volume.path.is_empty() { &volume.name } else { &volume.path });
-            impact.deleted_data.entry(workload_name(cluster, pod)).or_default().extend(paths.cloned());
+        for loss in drain.losses(pod) {
+            match loss {
+                PodLoss::EmptyDir(_) if !is_hook_of_chart(pod) => {
+                    let paths = impact.deleted_data.entry(workload_name(cluster, pod)).or_default();
+                    paths.extend(loss.details().into_iter().map(Text::from));
+                }
+                PodLoss::NodeData(_) => drop(impact.leaving_data.insert(workload_name(cluster, pod))),
+                // The outages name a pod without a controller.
+                PodLoss::EmptyDir(_) | PodLoss::Unmanaged | PodLoss::Protected(_) => {}
+            }
         }
         if pod.restart_policy != RestartPolicy::Always {
             if has_own_work(pod) && drain.cuts_off(pod) {
@@ -149,7 +150,7 @@ pub fn has_own_work(pod: &Pod) -> bool {
 }
 
 /// Whether the pod applies the chart's plan. It still runs during the first rehearsal of that plan, and ends seconds later.
-fn is_hook_of_chart(pod: &Pod) -> bool {
+pub fn is_hook_of_chart(pod: &Pod) -> bool {
     pod.labels.get("app.kubernetes.io/name").is_some_and(|name| &**name == "drainplan-reboot-plan")
 }
 

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::drain::Drain;
+use crate::api::{Loss, PlanDuration};
 use crate::budget;
 use crate::cluster::{Pod, SingleInstance, Startup};
 use crate::planner::messages::impact::Outage;
@@ -25,8 +26,8 @@ pub fn of(drain: &Drain<'_, '_>, pod: &Pod) -> Option<Outage> {
             && SingleInstance::of(pod) == SingleInstance::Moves;
         return is_moved.then_some(Outage::OneInstance);
     }
-    if pod.owner.is_none() {
-        return drain.evicts(pod).then_some(Outage::NoController);
+    if drain.loses(pod, Loss::Unmanaged) {
+        return Some(Outage::NoController);
     }
     let nodes = nodes_of_workload(drain, pod)?;
     if !drain.evicts(pod) {
@@ -50,7 +51,7 @@ pub fn of(drain: &Drain<'_, '_>, pod: &Pod) -> Option<Outage> {
     }
     if drain.replicas(pod).nth(1).is_none() {
         let can_surge = drain.cluster.workload_of(pod).is_some_and(|owner| &*owner.kind == "Deployment")
-            && !drain.leaves_data_behind(pod);
+            && !drain.loses(pod, Loss::NodeData);
         return Some(if can_surge { Outage::OneReplica } else { Outage::OneFixedReplica });
     }
     leave_together(drain, pod, nodes)
@@ -72,13 +73,13 @@ fn leave_together(drain: &Drain<'_, '_>, pod: &Pod, nodes: usize) -> Option<Outa
     if !drain.policy.deletes_pods && drain.cluster.budgets_of(pod).next().is_some() {
         return Some(Outage::LaxBudget);
     }
+    let is_slow =
+        |wait: &PlanDuration| Startup::usual(drain.cluster, drain.replicas(pod)) >= Some(wait.value());
     Some(match drain.policy.one_at_a_time() {
         None if nodes == 1 => Outage::OnOneNode,
         None if at_once >= nodes => Outage::SeveralNodes,
         None => Outage::Gathers,
-        Some(wait) if Startup::usual(drain.cluster, drain.replicas(pod)) >= Some(wait.value()) => {
-            Outage::SlowStart
-        }
+        Some(_) if drain.policy.unbudgeted_wait.as_ref().is_some_and(is_slow) => Outage::SlowStart,
         Some(_) if at_once > 1 && !spec.awaits_capacity() => Outage::SeveralNodes,
         Some(_) => Outage::LittleRoom,
     })

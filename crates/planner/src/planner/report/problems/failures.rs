@@ -136,8 +136,6 @@ pub fn add_of_run(
     let nodes =
         unexplained(status, all).filter(|node| !draft.is_between_runs() || still_fails(draft, ctx, node));
     let mut failed = by_cause(draft.plan, has_ended, nodes);
-    let cause = |problem: &Problem| Some((problem.pod_reason()?, problem.message.remedies.first()?.kind));
-    let reasons: Vec<_> = failed.iter().filter_map(cause).collect();
     if has_ended && failed.is_empty() && !all.iter().any(|it| it.is_error() && !it.nodes.is_empty()) {
         failed.push(of_early_end(draft));
     }
@@ -150,7 +148,7 @@ pub fn add_of_run(
         let takes_unstarted =
             counts.pending > 0 && !draft.state.nodes.values().any(NodeState::maintenance_failed);
         if counts.failed + counts.pending > 0 {
-            last.message.remedies.push(remedies::retry_run(draft.plan, takes_unstarted, &reasons));
+            last.message.remedies.push(remedies::retry_run(draft.plan, takes_unstarted));
         }
     }
     all.append(&mut failed);
@@ -204,8 +202,7 @@ fn of_nodes(
     if let Some((pod, reason)) = first.worst_pod().zip(Reason::parse(reason))
         && let Some(remedy) = message.remedies.first_mut()
     {
-        let repeating = if plan.spec.repeats() { plan.metadata.name.as_deref() } else { None };
-        *remedy = remedies::for_pod(remedy.clone(), reason, &pod.namespace, &pod.budgets, repeating);
+        *remedy = remedies::for_pod(remedy.clone(), reason, &pod.namespace, &pod.budgets);
     }
     message.remedies.retain(|remedy| remedy.kind != RemedyKind::Wait || remedy.command.is_some());
     let is_final = has_ended || first.drained_at.is_some();

@@ -4,19 +4,20 @@ use std::cmp::Reverse;
 
 use foldhash::HashMap;
 
-use crate::api::{NodePhase, Outlook, Problem, ProblemSeverity, Problems, Reason, compose};
-use crate::cluster::{Pod, Text};
+use crate::api::{Loss, NodePhase, Outlook, Problem, ProblemSeverity, Problems, Reason, compose};
+use crate::cluster::{Cluster, Pod, Text};
 use crate::explain::Wait;
 use crate::planner::context::Context;
 use crate::planner::draft::hold::Scope;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages::{self, remedies};
+use crate::planner::pods::refused_losses::RefusedLosses;
 
 /// How many waits are listed that end by themselves.
 const MAX_HARMLESS: usize = 5;
 
-/// The reason, whether waiting helps, the namespace with its budgets if they are the cause, and the workload if it needs a remedy of its own.
-type Cause<'a> = (Reason, bool, Option<(&'a Text, &'a [Text])>, Option<(&'a Text, &'a Text)>);
+/// The reason, whether waiting helps, the namespace with its budgets if they are the cause, and whether the pods keep data on their node.
+type Cause<'a> = (Reason, bool, Option<(&'a Text, &'a [Text])>, bool);
 
 /// The pods that share a cause, and the worst of them.
 struct Group<'a> {
@@ -24,22 +25,23 @@ struct Group<'a> {
     wait: &'a Wait,
     pods: usize,
     nodes: Vec<&'a Text>,
+    refused: RefusedLosses<'a>,
 }
 
 /// Adds the worst causes, and returns how many others there are.
 pub fn add(draft: &PlanDraft<'_>, ctx: &Context<'_>, all: &mut Vec<Problem>) -> usize {
-    let mut groups: Vec<_> = by_cause(draft).into_iter().collect();
+    let mut groups: Vec<_> = by_cause(draft, ctx.cluster).into_iter().collect();
     groups.sort_unstable_by_key(|(cause, group)| {
         (Reverse(group.wait.outlook), cause.0 == Reason::AwaitingOrder, Reverse(group.nodes.len()), *cause)
     });
     let lasting = groups.iter().filter(|(_, group)| group.wait.outlook != Outlook::WillClear).count();
     let listed = (lasting + MAX_HARMLESS).min(Problems::MAX_ITEMS);
     let plan = ctx.mode.mentions_spec.then(|| draft.name());
-    all.extend(groups.iter().take(listed).map(|(_, group)| group.to_problem(plan)));
+    all.extend(groups.iter().take(listed).map(|(_, group)| group.to_problem(ctx.cluster, plan)));
     groups.len().saturating_sub(listed)
 }
 
-fn by_cause<'d>(draft: &'d PlanDraft<'_>) -> HashMap<Cause<'d>, Group<'d>> {
+fn by_cause<'d>(draft: &'d PlanDraft<'_>, cluster: &'d Cluster) -> HashMap<Cause<'d>, Group<'d>> {
     let mut groups: HashMap<Cause<'d>, Group<'d>> = HashMap::default();
     for (node, pods) in &draft.pods {
         let is_draining = draft.state.nodes.get(node).is_some_and(|state| state.phase == NodePhase::Draining);
@@ -59,14 +61,11 @@ fn by_cause<'d>(draft: &'d PlanDraft<'_>) -> HashMap<Cause<'d>, Group<'d>> {
             }
             let pod = &*judged.pod;
             let budgets = wait.reason.is_about_budgets().then_some((&pod.namespace, wait.budgets.as_slice()));
-            let owner = judged.judgement.owner.as_ref().map_or(&pod.name, |owner| &owner.name);
-            let workload = wait.is_for_own_data().then_some((&pod.namespace, owner));
-            let group = groups.entry((wait.reason, will_clear, budgets, workload)).or_insert(Group {
-                pod,
-                wait,
-                pods: 0,
-                nodes: Vec::new(),
-            });
+            let refused = &judged.judgement.refused;
+            let has_data = refused.iter().any(|loss| loss.kind() == Loss::NodeData);
+            let new = || Group { pod, wait, pods: 0, nodes: Vec::new(), refused: RefusedLosses::default() };
+            let group = groups.entry((wait.reason, will_clear, budgets, has_data)).or_insert_with(new);
+            group.refused.add(cluster, pod, refused);
             if wait.outlook > group.wait.outlook {
                 group.pod = pod;
                 group.wait = wait;
@@ -81,15 +80,16 @@ fn by_cause<'d>(draft: &'d PlanDraft<'_>) -> HashMap<Cause<'d>, Group<'d>> {
 }
 
 impl Group<'_> {
-    fn to_problem(&self, plan: Option<&str>) -> Problem {
+    fn to_problem(&self, cluster: &Cluster, plan: Option<&str>) -> Problem {
         let Self { pod, wait, .. } = self;
         let mut message = compose!("pod {}/{}: {}", pod.namespace, pod.name, wait.message);
         let severity = if wait.is_routine() { ProblemSeverity::Info } else { ProblemSeverity::Error };
         if wait.outlook != Outlook::WillClear {
-            message.remedies.insert(
-                0,
-                remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets, plan),
-            );
+            let remedy = remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, &wait.budgets);
+            message.remedies.insert(0, remedy);
+            if let Some(plan) = plan {
+                self.refused.add_rules_to(&mut message, cluster, plan);
+            }
         }
         let objects = messages::budgets_of(wait.reason, &pod.namespace, &wait.budgets);
         let summary = messages::pods_wait(wait.reason, wait.is_routine(), self.pods, &objects, &self.nodes);
