@@ -84,10 +84,11 @@ fn an_upgrade_names_the_empty_dirs_that_it_deletes_and_still_succeeds() {
 
 #[test]
 fn an_autoscaler_does_not_count_for_a_pool_whose_nodes_all_leave() {
-    says(
+    let printed = says(
         "forecast --from retired-pool.json -f retired-pool.yaml",
         3,
         &["n2 - - - blocked", "might then find no node"],
     );
+    assert!(!printed.contains("from the autoscaler"), "{printed}");
     says("forecast --from retired-pool.json --nodes n1 --then KeepCordoned", 0, &["will be done"]);
 }

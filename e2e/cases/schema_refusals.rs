@@ -441,12 +441,18 @@ fn rules_of_pods() -> Vec<Wrong> {
         let mut expression = |key: &str, operator: &str, values: Value, says: &str| {
             rule(json!({"matchExpressions": [{"key": key, "operator": operator, "values": values}]}), says);
         };
-        expression("-app", "Exists", json!([]), "must be a label key: up to 63 letters");
+        expression("-app", "Exists", json!([]), "key in body should match");
+        expression(
+            &format!("{}/a", "x".repeat(254)),
+            "Exists",
+            json!([]),
+            "must be a label key: up to 63 letters",
+        );
         expression("app", "Is", json!(["x"]), r#""In", "NotIn", "Exists", "DoesNotExist""#);
         expression("app", "In", json!([]), "operators In and NotIn need values");
         expression("app", "Exists", json!(["x"]), "operators Exists and DoesNotExist take no values");
         expression("app", "In", json!(vec!["x"; 17]), "must have at most 16 items");
-        expression("app", "In", json!(["-x"]), "must be a label value: up to 63 letters");
+        expression("app", "In", json!(["-x"]), "values[0] in body should match");
     }
     table
 }

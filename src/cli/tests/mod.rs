@@ -116,13 +116,10 @@ fn explains_pods_as_json() {
     agent["message"] = json!("Left alone: it belongs to DaemonSet agent.");
     lone["reason"] = json!("Unmanaged");
     lone["outlook"] = json!("NeverClears");
-    lone["message"] = json!(
-        "This pod has no controller that would replace it, and the plan does not evict such pods (spec.pods.unmanaged: \
-         Refuse)."
-    );
+    lone["message"] =
+        json!("This pod has no controller that would replace it, and the plan does not allow its loss.");
     lone["remedy"] = json!(
-        "delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in the \
-         plan"
+        "delete the pod by hand, run it by a Deployment or another controller, or add a rule for it with allow: [Unmanaged] to spec.pods.rules"
     );
     web["reason"] = json!("BudgetNeverAllows");
     web["outlook"] = json!("NeverClears");
@@ -162,9 +159,9 @@ shop        web-0   node-a   Evict    refused (429)   web       BudgetNeverAllow
   → in PDB shop/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down while it is replaced),
     or run at least 2 replicas
 shop        lone    node-a   Refuse   allowed         -         Unmanaged           NeverClears
-    This pod has no controller that would replace it, and the plan does not evict such pods (spec.pods.unmanaged:
-    Refuse).
-  → delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan
+    This pod has no controller that would replace it, and the plan does not allow its loss.
+  → delete the pod by hand, run it by a Deployment or another controller, or add a rule for it with allow: [Unmanaged] to
+    spec.pods.rules
 
 2 pods wait, 1 can be evicted now, 1 stays on its node.
 ";

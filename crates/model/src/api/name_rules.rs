@@ -33,6 +33,9 @@ const ARE_LABEL_KEYS: &str = concat!(
     qualified!(),
     "$') && key.indexOf('/') <= 253)"
 );
+/// The selectors of 500 rules have too many keys and values for the budget of CEL. A pattern costs nothing, but has no message of its own.
+pub const LABEL_KEY_PATTERN: &str = concat!("^(", subdomain!(), "/)?", qualified!(), "$");
+pub const LABEL_VALUE_PATTERN: &str = concat!("^(", qualified!(), ")?$");
 const IS_LABEL_VALUE: &str = concat!("self.matches('^(", qualified!(), ")?$')");
 
 /// Adds the rule to a list of node names.
@@ -43,6 +46,11 @@ pub fn node_names(schema: &mut Schema) {
 /// Adds the rule to a label key.
 pub fn label_key(schema: &mut Schema) {
     add(schema, "", IS_LABEL_KEY, LABEL_KEY);
+}
+
+/// Adds the part of that rule which [`LABEL_KEY_PATTERN`] cannot express.
+pub fn label_prefix(schema: &mut Schema) {
+    add(schema, "", "self.indexOf('/') <= 253", LABEL_KEY);
 }
 
 /// Adds the rule for a string that is a label value.

@@ -120,12 +120,12 @@ pub struct PodSelector {
     .message("operators Exists and DoesNotExist take no values"))]
 pub struct PodRequirement {
     /// Key of the label.
-    #[schemars(length(min = 1, max = 317), transform = name_rules::label_key)]
+    #[schemars(length(min = 1, max = 317), pattern(name_rules::LABEL_KEY_PATTERN), transform = name_rules::label_prefix)]
     pub key: String,
     /// How the label is compared with the values.
     pub operator: RequirementOperator,
     /// Values to compare the label with. Leave this field out with Exists and DoesNotExist.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schemars(length(max = 16), inner(length(max = 63)), transform = name_rules::label_values)]
+    #[schemars(length(max = 16), inner(length(max = 63), pattern(name_rules::LABEL_VALUE_PATTERN)))]
     pub values: Vec<String>,
 }

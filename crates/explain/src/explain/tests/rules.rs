@@ -64,10 +64,8 @@ fn an_annotation_protects_a_pod_unless_the_plan_ignores_it() {
         "web-0",
         Reason::Protected,
         Outlook::NeverClears,
-        "The annotation karpenter.sh/do-not-disrupt: “true” protects this pod, and the plan honours that \
-         (spec.pods.protected: Honor).",
-        "once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or set \
-         spec.pods.protected: Ignore in the plan, which evicts all protected pods on its nodes",
+        "The annotation karpenter.sh/do-not-disrupt: “true” protects this pod, and the plan honours that.",
+        "once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or add a rule for it with allow: [Protected] to spec.pods.rules",
     );
     world.policy.protected = Some(crate::api::Protected::Ignore);
     world.goes("web-0");
@@ -200,10 +198,7 @@ fn a_temporary_protection_does_not_hide_a_lasting_refusal() {
     assert_eq!((wait.reason, wait.outlook), (Reason::Protected, Outlook::NeverClears));
     assert_eq!(
         wait.remedy,
-        "once eviction is safe, remove the annotation from this pod, or set spec.pods.protected: Ignore in the plan, \
-         which evicts all protected pods on its nodes; \
-         also delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: \
-         Evict in the plan; also if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in \
-         the plan"
+        "once eviction is safe, remove the annotation from this pod, or add a rule for it with allow: [Protected] to spec.pods.rules; \
+         also delete the pod by hand, run it by a Deployment or another controller, or add a rule for it with allow: [Unmanaged] to spec.pods.rules; also if the pod may lose this data, add a rule for it with allow: [EmptyDir] to spec.pods.rules"
     );
 }

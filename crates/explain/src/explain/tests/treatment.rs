@@ -37,10 +37,8 @@ fn pods_without_a_controller_are_refused() {
         "lone",
         Reason::Unmanaged,
         Outlook::NeverClears,
-        "This pod has no controller that would replace it, and the plan does not evict such pods \
-         (spec.pods.unmanaged: Refuse).",
-        "delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in \
-         the plan",
+        "This pod has no controller that would replace it, and the plan does not allow its loss.",
+        "delete the pod by hand, run it by a Deployment or another controller, or add a rule for it with allow: [Unmanaged] to spec.pods.rules",
     );
     assert_eq!(world.judge("lone").treatment, Treatment::Refuse);
     assert_eq!(world.judge("lone").verdict.code, 201);
@@ -56,10 +54,9 @@ fn a_refused_pod_that_may_finish_may_clear() {
         "lone",
         Reason::Unmanaged,
         Outlook::MayClear,
-        "This pod has no controller that would replace it, and the plan does not evict such pods \
-         (spec.pods.unmanaged: Refuse). It may finish by itself.",
+        "This pod has no controller that would replace it, and the plan does not allow its loss. It may finish by itself.",
         "wait until the pod has finished, with a longer timeout if needed; otherwise delete the pod by hand, run it by a \
-         Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan",
+         Deployment or another controller, or add a rule for it with allow: [Unmanaged] to spec.pods.rules",
     );
 }
 
@@ -70,10 +67,8 @@ fn a_pod_whose_daemon_set_is_gone_is_unmanaged() {
         "agent-x",
         Reason::Unmanaged,
         Outlook::NeverClears,
-        "DaemonSet agent is gone, so nothing would replace this pod, and the plan does not evict such pods \
-         (spec.pods.unmanaged: Refuse).",
-        "delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in \
-         the plan",
+        "DaemonSet agent is gone, so nothing would replace this pod, and the plan does not allow its loss.",
+        "delete the pod by hand, run it by a Deployment or another controller, or add a rule for it with allow: [Unmanaged] to spec.pods.rules",
     );
 }
 
@@ -94,9 +89,8 @@ fn pods_with_empty_dir_data_are_refused() {
         "web-0",
         Reason::LocalData,
         Outlook::NeverClears,
-        "An eviction deletes the data in this pod's emptyDir volumes cache and tmp, and the plan does not allow that \
-         (spec.pods.emptyDir: Refuse).",
-        "if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan",
+        "An eviction deletes the data in this pod's emptyDir volumes cache (/cache) and tmp (/tmp). The plan does not allow that.",
+        "if the pod may lose this data, add a rule for it with allow: [EmptyDir] to spec.pods.rules",
     );
     world.policy.empty_dir = Some(Eviction::Evict);
     world.goes("web-0");
@@ -112,9 +106,8 @@ fn unmanaged_and_empty_dir_are_allowed_separately() {
         "lone",
         Reason::LocalData,
         Outlook::NeverClears,
-        "An eviction deletes the data in this pod's emptyDir volume cache, and the plan does not allow that \
-         (spec.pods.emptyDir: Refuse).",
-        "if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan",
+        "An eviction deletes the data in this pod's emptyDir volume cache (/cache). The plan does not allow that.",
+        "if the pod may lose this data, add a rule for it with allow: [EmptyDir] to spec.pods.rules",
     );
     assert_eq!(world.judge("lone").treatment, Treatment::Refuse);
 }
@@ -123,7 +116,7 @@ fn unmanaged_and_empty_dir_are_allowed_separately() {
 #[test]
 fn a_refused_pod_names_the_next_blocker_too() {
     let in_plan =
-        "if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan";
+        "if the pod may lose this data, add a rule for it with allow: [EmptyDir] to spec.pods.rules";
     let remedy = |world: World| {
         let world = world.change("web-0", |pod| pod.local_volumes = empty_dirs(&["cache"]));
         let wait = world.judge("web-0").wait.expect("it waits");
@@ -145,8 +138,7 @@ fn a_refused_pod_names_the_next_blocker_too() {
     assert_eq!(
         wait.map(|wait| wait.remedy).as_deref(),
         Some(
-            "delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict \
-             in the plan; also in PDB shop/web write minAvailable: 0 instead of maxUnavailable: 1"
+            "delete the pod by hand, run it by a Deployment or another controller, or add a rule for it with allow: [Unmanaged] to spec.pods.rules; also in PDB shop/web write minAvailable: 0 instead of maxUnavailable: 1"
         )
     );
 }

@@ -214,7 +214,7 @@ fn data_in_a_host_path_are_named_unless_the_pod_returns_to_them() {
     };
     for add_data in [inline as fn(&mut World), claimed] {
         let mut world =
-            weekly(&json!({"pods": {"rules": [{"action": "Evict"}]}})).service("db", &["a"], None);
+            weekly(&json!({"pods": {"rules": [{"allow": ["NodeData"]}]}})).service("db", &["a"], None);
         add_data(&mut world);
         world.after(10);
         assert!(

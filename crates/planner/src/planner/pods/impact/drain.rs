@@ -10,7 +10,9 @@ use crate::explain::{Explainer, PodLoss, Treatment, completion_limit, losses};
 use crate::planner::decision::input::Settings;
 use crate::planner::pods::moving_pods::nodes_afterwards;
 use crate::planner::pods::stranded::{MAX_NODES, spare_pods};
-use crate::scheduler::{Reach, is_tied_to, may_get_new_node, preempted_among, without_node_among};
+use crate::scheduler::{
+    Reach, gets_new_node, is_tied_to, may_get_new_node, preempted_among, without_node_among,
+};
 
 /// The drain of one node.
 pub struct Drain<'a, 'e> {
@@ -65,6 +67,15 @@ impl Drain<'_, '_> {
     /// the nodes that it selects.
     pub fn retires_all_nodes(&self) -> bool {
         !self.spec.nodes_return() && !self.spec.expects_new_nodes() && self.spec.nodes.when.is_empty()
+    }
+
+    /// Whether the run would start this node in the hope that an autoscaler adds a node for a pod.
+    pub fn counts_on_new_node(&self, pod: &Pod) -> bool {
+        if self.retires_all_nodes() && !self.spec.may_strand_pods() {
+            gets_new_node(self.cluster, pod, |node| !node.is_leaving() && !(self.is_selected)(node))
+        } else {
+            may_get_new_node(self.cluster, pod)
+        }
     }
 
     /// Whether the replacement of a pod may run beside another replica.

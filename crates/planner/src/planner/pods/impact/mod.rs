@@ -15,7 +15,6 @@ use crate::planner::draft::foreseen::Impact;
 use crate::planner::messages::impact::drain_lacks_room;
 use crate::planner::needs::selection::matcher;
 use crate::planner::stored::marks::NO_LOAD_BALANCERS;
-use crate::scheduler::may_get_new_node;
 
 /// Returns each kind of impact that the drain of these nodes would have, with all objects that suffer.
 pub fn problems<'n>(
@@ -103,7 +102,7 @@ pub fn of_node(
     impact.preempted = drain.preempted().iter().map(|pod| workload_name(cluster, pod)).collect();
     let left_over = drain.left_over();
     impact.lacks_room = left_over.iter().any(|pod| drain.could_go_elsewhere(pod));
-    let helped = left_over.iter().filter(|pod| may_get_new_node(cluster, pod));
+    let helped = left_over.iter().filter(|pod| drain.counts_on_new_node(pod));
     impact.awaiting_new_nodes = helped.map(|pod| workload_name(cluster, pod)).collect();
     if spec.wait_for() == WaitFor::Reboot
         && spec.leave_load_balancers().is_none()
