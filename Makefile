@@ -173,7 +173,7 @@ impacts: # Compares the impact of a plan with its run, in random small clusters.
 outages: # Checks that no workload loses all its pods for good, in small clusters where replacements fail. [CLUSTERS=300 SEED=n]
 	@$(STAGE) "failing replacements" env CLUSTERS=$(or $(CLUSTERS),300) SEED=$(SEED) $(FUZZ) -- outages
 
-losses: # Checks that plans with defaults, and all shipped plans, lose no data and no work, and leave no pod without a node. [CLUSTERS=10 SEED=n]
+losses: # Checks that no way to leave a node loses what nobody has allowed, or leaves a pod without a node. [CLUSTERS=10 SEED=n]
 	@$(STAGE) "plans that lose nothing" env CLUSTERS=$(or $(CLUSTERS),10) SEED=$(SEED) $(FUZZ) -- losses
 
 moves: # Lets two helpers start replacements first for two drainers, with rollouts, autoscalers and kills. [CLUSTERS=300 SEED=n]

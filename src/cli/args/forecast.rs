@@ -22,7 +22,7 @@ pub struct Forecast {
     /// Name of the DrainPlan. Without a plan or a selector, the command predicts the next upgrade of each node pool.
     #[arg(value_name = "PLAN", value_parser = existing_plan, conflicts_with_all = ["file", "spec"])]
     pub plan: Option<String>,
-    /// Read the settings of the pools from the JSON of terraform show, aws, gcloud or az.
+    /// Read the settings of the pools from the JSON of terraform show, aws, gcloud or az. Use - for standard input.
     ///
     /// With a plan of Terraform, only the pools whose nodes it replaces count for the exit status.
     #[arg(long, help_heading = UPGRADE, value_name = "FILE", num_args = 1.., action = clap::ArgAction::Append, conflicts_with_all = ["plan", "file", "max_cordoned_nodes"])]

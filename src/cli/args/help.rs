@@ -184,7 +184,7 @@ Examples for the upgrade by EKS, GKE, AKS or Karpenter:
   kubectl drainplan forecast
 
   # Check a plan of Terraform, and write a report for the teams.
-  kubectl drainplan forecast --pools plan.json -o markdown > report.md
+  terraform show -json tfplan | kubectl drainplan forecast --pools - -o markdown > report.md
 
   # Answer for one team, and leave out the accepted findings.
   kubectl drainplan forecast -n shop --ignore accepted.yaml

@@ -24,7 +24,8 @@ pub struct Check {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 1024))]
     pub expression: Option<String>,
-    /// A PromQL query, such as up == 0. The check passes while the query returns nothing, and its metrics exist. The controller
+    /// A PromQL query, such as up == 0. The check passes while the query returns nothing, and each of its selectors matches a
+    /// series. The controller
     /// needs the flag --prometheus-url.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 2048))]
@@ -92,7 +93,7 @@ pub enum CheckResult {
     Passing,
     /// The expression is not true for an object, or the query returns something.
     Failing,
-    /// No object matches, the cluster does not know the kind, or Prometheus has no series of a metric.
+    /// No object matches, the cluster does not know the kind, or a selector of the query matches no series.
     NoObjects,
     /// The controller lacks the RBAC right to list the objects, or Prometheus denies access.
     Forbidden,

@@ -1,4 +1,4 @@
-//! A plan with defaults loses no data and no work, and leaves no pod without a node. The fuzzer's `losses.rs` has whole runs.
+//! A plan with defaults loses no data and no work, and leaves no pod without a node. The fuzzer's `losses/` has whole runs.
 
 use super::capacity::{claim, fleet};
 use super::ownership::condition;
