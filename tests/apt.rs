@@ -223,14 +223,15 @@ impl Machine {
         holder
     }
 
-    /// Runs the script of a sample without nsenter, with its variables and the version of its plan.
+    /// Runs the script of a sample without nsenter, with its variables and a version.
     fn run(&self, sample: &str) -> Output {
         self.run_with(sample, &[])
     }
 
     fn run_with(&self, sample: &str, variables: &[(&str, &str)]) -> Output {
         let file = format!("{}/manifests/samples/jobs/{sample}.yaml", env!("CARGO_MANIFEST_DIR"));
-        let text = fs::read_to_string(file).unwrap();
+        let version = if UPGRADES.contains(&sample) { VERSION.1 } else { "v1.35.2" };
+        let text = fs::read_to_string(file).unwrap().replace("vX.Y.Z", version);
         let text =
             PATHS.iter().fold(text, |text, path| text.replace(path, &format!("{}{path}", self.0.display())));
         let (job, plan) = text.split_once("\n---\n").unwrap();

@@ -321,6 +321,24 @@ fn standing_samples_are_valid_and_have_their_templates() {
     assert_eq!(standing.len(), 10);
 }
 
+/// A preset version would upgrade the cluster of everybody who tries the file.
+#[test]
+fn samples_for_upgrades_are_refused_until_they_have_a_version() {
+    let mut upgrades = 0;
+    for (file, written) in [documents("samples"), documents("samples/jobs")].concat() {
+        let image = &written["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]["image"];
+        if let Some((_, tag)) = image.as_str().and_then(|image| image.split_once("-upgrade:")) {
+            assert!(tag.starts_with("vX.Y.Z-"), "{file}: {image}");
+        }
+        if written["spec"]["afterDrain"]["waitFor"] == "Upgrade" {
+            let after = serde_json::from_value::<DrainPlan>(written).unwrap().spec.after_drain.unwrap();
+            assert!(after.problem().is_some_and(|why| why.contains("must be a whole version")), "{file}");
+            upgrades += 1;
+        }
+    }
+    assert_eq!(upgrades, 7);
+}
+
 /// Only the script of `upgrade-kubelet.yaml` runs in tests.
 #[test]
 fn both_samples_upgrade_a_kubelet_in_the_same_way() {

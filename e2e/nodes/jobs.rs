@@ -17,7 +17,7 @@ pub const COMPONENT: &str = "--set components.jobs=true";
 const MAINTENANCE: &str = "--selector drainplan.dev/job=maintenance";
 /// The sample that upgrades kubelets, and its plan.
 const UPGRADE: &str = "upgrade-kubelet";
-/// The version in that sample. The testbed has such a kubelet.
+/// The version that the cases write into that sample. The testbed has such a kubelet.
 const VERSION: &str = "1.34.3";
 /// The reboot command of the samples.
 pub const REBOOT: &str = "systemd-run --on-active=20 --timer-property=AccuracySec=1 systemctl reboot";
@@ -27,7 +27,12 @@ const KUBELET_RESTART: [(&str, &str); 2] =
 /// Applies a sample with some texts replaced. Its plan has the name of the file.
 pub async fn apply(cluster: &Cluster, name: &str, replacements: &[(&str, &str)]) -> Result<PlanRun> {
     let plan = PlanRun::watch(cluster.client.clone(), name).await?;
-    let sample = edited(&format!("manifests/samples/jobs/{name}.yaml"), replacements)?;
+    let version = format!("v{VERSION}");
+    let mut replacements = replacements.to_vec();
+    if name == UPGRADE {
+        replacements.push(("vX.Y.Z", &version));
+    }
+    let sample = edited(&format!("manifests/samples/jobs/{name}.yaml"), &replacements)?;
     cluster.sh(&format!("kubectl apply -f {sample}")).await?;
     Ok(plan)
 }

@@ -36,7 +36,7 @@ pub async fn weekly_reboots_of_all_nodes(cluster: &Cluster) -> Result<()> {
 
 /// The images of the new version are missing at first, and the check before the drain is switched off. So the real kubeadm fails.
 pub async fn an_upgrade_stops_at_its_first_member_and_then_completes(cluster: &Cluster) -> Result<()> {
-    let unchecked = [("$work/new/usr/bin/kubeadm", "true")];
+    let unchecked = [("$work/new/usr/bin/kubeadm", "true"), ("vX.Y.Z", "v1.34.0")];
     let sample = edited(&format!("manifests/samples/jobs/{UPGRADE}.yaml"), &unchecked)?;
     let versions = "{..kubeletVersion}";
     let snapshots = format!("cd {STATE}; sha256sum n?/lib/drainplan/before-1.34.0/etcd.db");

@@ -72,7 +72,8 @@ async fn reboots_all(cluster: &Cluster, nodes: &[&str]) -> Result<()> {
 async fn upgrades_both_nodes(cluster: &Cluster) -> Result<()> {
     let import = "ctr --namespace k8s.io images import $KUBEADM/1.34.0.tar";
     cluster.sh(&format!("for node in n1 n2; do testbed exec $node {import}; done")).await?;
-    let sample = edited(&format!("manifests/samples/jobs/{UPGRADE}.yaml"), &[("# pace:", "pace:")])?;
+    let changes = [("# pace:", "pace:"), ("vX.Y.Z", "v1.34.0")];
+    let sample = edited(&format!("manifests/samples/jobs/{UPGRADE}.yaml"), &changes)?;
     cluster.sh(&format!("sed s/v1.34.0/v1.34.99/ {sample} | kubectl apply -f -")).await?;
     says(cluster, UPGRADE, r#""JobFailed""#).await?;
     cluster.prints("kubectl get nodes --output 'jsonpath={..unschedulable}'", "").await?;

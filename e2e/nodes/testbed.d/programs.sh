@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Gets the programs. They are unpacked into the cache: nothing is installed on the machine, and no service starts.
 
-# The kubelet that a node can be upgraded to. manifests/samples/jobs/upgrade-kubelet.yaml names this version.
+# The kubelet that a node can be upgraded to. e2e/nodes/jobs.rs names this version.
 readonly NEXT_KUBELET=1.34.3
 readonly PACKAGES=(containerd runc containernetworking-plugins busybox nftables)
 

@@ -1,6 +1,7 @@
 # This plan keeps the kubelet of every worker at one version, also on nodes that join later. It is for kubeadm clusters on Debian and
 # Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/reference/standing-plans.md. Upgrade the control plane first.
-#   kubectl apply -f manifests/samples/jobs/kubelet-version.yaml
+# Copy this file, and replace vX.Y.Z at its end with the version of the control plane. The API server refuses the plan until then.
+#   kubectl apply -f kubelet-version.yaml
 #   kubectl drainplan status kubelet-version
 # The plan never ends. It starts at once on the nodes that have the label pool=workers and an older kubelet. For the next version,
 # change only kubeletVersion.
@@ -128,4 +129,4 @@ spec:
   afterDrain:
     waitFor: Upgrade
     # renovate: datasource=github-releases depName=kubernetes/kubernetes
-    kubeletVersion: v1.35.2
+    kubeletVersion: vX.Y.Z

@@ -1,9 +1,10 @@
 # These two plans keep a k3s cluster at one version. The first one only cordons each server, and the second one drains each agent. The
 # agents wait for the servers. The plans need the component `jobs`, and replace upgrade-k3s.yaml; see docs/guides/system-upgrade-controller.md.
-#   kubectl apply -f manifests/samples/jobs/upgrade-k3s-by-role.yaml
+# Copy this file, and set your next version below all three comments for Renovate. The API server refuses the plans until then.
+#   kubectl apply -f upgrade-k3s-by-role.yaml
 #   kubectl drainplan status
-# The plans start at once, so first set the version below all three comments for Renovate. For each later upgrade, change only these
-# lines, in one commit. Keep the plan of the servers first, both in this file and by name, so that it gets a new version first.
+# The plans start at once. For each later upgrade, change only these three versions, in one commit. Keep the plan of the servers first,
+# both in this file and by name, so that it gets a new version first.
 #
 # No test runs k3s or the image. The template is that of upgrade-k3s.yaml.
 apiVersion: batch/v1
@@ -33,7 +34,7 @@ spec:
           - name: upgrade
             # The image contains the new k3s. Its tag is the version with - instead of +.
             # renovate: datasource=docker depName=docker.io/rancher/k3s-upgrade
-            image: docker.io/rancher/k3s-upgrade:v1.35.2-k3s1
+            image: docker.io/rancher/k3s-upgrade:vX.Y.Z-k3s1
             env:
             # The plan runs this template twice on each node: before the cordon, and as the maintenance.
             - name: STEP
@@ -94,7 +95,7 @@ spec:
   afterDrain:
     waitFor: Upgrade
     # renovate: datasource=github-releases depName=k3s-io/k3s
-    kubeletVersion: v1.35.2+k3s1
+    kubeletVersion: vX.Y.Z+k3s1
 ---
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
@@ -120,4 +121,4 @@ spec:
   afterDrain:
     waitFor: Upgrade
     # renovate: datasource=github-releases depName=k3s-io/k3s
-    kubeletVersion: v1.35.2+k3s1
+    kubeletVersion: vX.Y.Z+k3s1

@@ -1,8 +1,9 @@
 # This plan keeps a whole k3s cluster at one version: first the servers, one at a time, and then the agents. It is for machines that
 # were set up with the script at get.k3s.io. It needs the component `jobs`; see docs/guides/upgrade.md.
-#   kubectl apply -f manifests/samples/jobs/upgrade-k3s.yaml
+# Copy this file, and set your next version below both comments for Renovate. The API server refuses the plan until then.
+#   kubectl apply -f upgrade-k3s.yaml
 #   kubectl drainplan status upgrade-k3s
-# The plan starts at once, so first set the version below both comments for Renovate. For each later upgrade, change only these lines.
+# The plan starts at once. For each later upgrade, change only these two versions.
 # Before it cordons a node, the plan pulls the image there, and checks that the upgrade would accept the version.
 #
 # No test runs k3s or the image. The template follows the source code of the image, and its script is tested with stand-ins.
@@ -33,7 +34,7 @@ spec:
           - name: upgrade
             # The image contains the new k3s. Its tag is the version with - instead of +.
             # renovate: datasource=docker depName=docker.io/rancher/k3s-upgrade
-            image: docker.io/rancher/k3s-upgrade:v1.35.2-k3s1
+            image: docker.io/rancher/k3s-upgrade:vX.Y.Z-k3s1
             env:
             # The plan runs this template twice on each node: before the cordon, and as the maintenance.
             - name: STEP
@@ -94,4 +95,4 @@ spec:
   afterDrain:
     waitFor: Upgrade
     # renovate: datasource=github-releases depName=k3s-io/k3s
-    kubeletVersion: v1.35.2+k3s1
+    kubeletVersion: vX.Y.Z+k3s1

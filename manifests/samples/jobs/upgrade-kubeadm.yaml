@@ -1,8 +1,9 @@
 # This plan keeps a whole kubeadm cluster at one version: first the control plane, one node at a time, and then the workers. It is for
 # Debian and Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/guides/upgrade.md.
-#   kubectl apply -f manifests/samples/jobs/upgrade-kubeadm.yaml
+# Copy this file, and replace vX.Y.Z at its end with your next version. The API server refuses the plan until then.
+#   kubectl apply -f upgrade-kubeadm.yaml
 #   kubectl drainplan status upgrade-kubeadm
-# The plan starts at once, so first set kubeletVersion at the end of this file. For each later upgrade, change only that version.
+# The plan starts at once. For each later upgrade, change only the version.
 #
 # This file is tested with the real kubeadm, from 1.33.4 to 1.34.0. The test imitates apt-get, apt-mark and systemctl, and both images of
 # etcd have the same program. The script alone is also tested with the real apt. It needs a kubeletVersion of at least v1.32.0.
@@ -158,4 +159,4 @@ spec:
   afterDrain:
     waitFor: Upgrade
     # renovate: datasource=github-releases depName=kubernetes/kubernetes
-    kubeletVersion: v1.34.0
+    kubeletVersion: vX.Y.Z

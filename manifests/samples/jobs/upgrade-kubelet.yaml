@@ -1,7 +1,7 @@
 # This plan drains each worker, and upgrades its kubelet to another patch version. It is for kubeadm clusters on Debian and Ubuntu with
 # the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/guides/maintenance.md#run-jobs.
-# Upgrade the control plane first, and set kubeletVersion at the end of this file.
-#   kubectl apply -f manifests/samples/jobs/upgrade-kubelet.yaml
+# Upgrade the control plane first. Copy this file, and replace vX.Y.Z at its end with that version. The API server refuses the plan until then.
+#   kubectl apply -f upgrade-kubelet.yaml
 #   kubectl get drainplan upgrade-kubelet --watch
 # The plan starts at once, on the nodes with the label pool=workers. If an upgrade fails, its node stays cordoned, and the plan fails.
 # The plan does not touch a node that already has the version.
@@ -128,4 +128,4 @@ spec:
     maintenance: upgrade-kubelet
   afterDrain:
     waitFor: Upgrade
-    kubeletVersion: v1.34.3
+    kubeletVersion: vX.Y.Z

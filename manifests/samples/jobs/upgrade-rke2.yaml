@@ -1,8 +1,9 @@
 # This plan keeps a whole RKE2 cluster at one version: first the servers, one at a time, and then the agents. It is for machines that
 # were set up with the script at get.rke2.io. It needs the component `jobs`; see docs/guides/upgrade.md.
-#   kubectl apply -f manifests/samples/jobs/upgrade-rke2.yaml
+# Copy this file, and set your next version below both comments for Renovate. The API server refuses the plan until then.
+#   kubectl apply -f upgrade-rke2.yaml
 #   kubectl drainplan status upgrade-rke2
-# The plan starts at once, so first set the version below both comments for Renovate. For each later upgrade, change only these lines.
+# The plan starts at once. For each later upgrade, change only these two versions.
 # Before it cordons a node, the plan pulls the image there, and compares the two versions. RKE2 pulls the images of its own
 # components only when it restarts.
 #
@@ -34,7 +35,7 @@ spec:
           - name: upgrade
             # The image contains the new RKE2. Its tag is the version with - instead of +.
             # renovate: datasource=docker depName=docker.io/rancher/rke2-upgrade
-            image: docker.io/rancher/rke2-upgrade:v1.35.2-rke2r1
+            image: docker.io/rancher/rke2-upgrade:vX.Y.Z-rke2r1
             env:
             # The plan runs this template twice on each node: before the cordon, and as the maintenance.
             - name: STEP
@@ -85,4 +86,4 @@ spec:
   afterDrain:
     waitFor: Upgrade
     # renovate: datasource=github-releases depName=rancher/rke2
-    kubeletVersion: v1.35.2+rke2r1
+    kubeletVersion: vX.Y.Z+rke2r1

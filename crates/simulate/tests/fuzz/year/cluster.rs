@@ -105,9 +105,10 @@ fn read(file: &str) -> String {
     std::fs::read_to_string(format!("{}/../../{file}.yaml", env!("CARGO_MANIFEST_DIR"))).expect(file)
 }
 
-/// Reads a sample. The simulation tells by the name of a template what its Job does.
+/// Reads a sample, and sets its version. The simulation tells by the name of a template what its Job does.
 pub fn sample(file: &str) -> DrainPlan {
-    let mut plan = only_plan(file, &read(&format!("manifests/samples/{file}"))).expect(file);
+    let text = read(&format!("manifests/samples/{file}")).replace("vX.Y.Z", "v1.35.2");
+    let mut plan = only_plan(file, &text).expect(file);
     if let Some(jobs) = &mut plan.spec.jobs {
         jobs.maintenance = Some("orders".to_owned());
         jobs.before_drain = None;
