@@ -60,10 +60,12 @@ fn the_schema_of_the_plan_is_that_of_the_crd() {
 }
 
 #[test]
-fn the_samples_for_git_have_the_values_of_the_guide() {
-    let guide = fs::read_to_string(path("docs/guides/reboots.md")).unwrap();
-    let block = guide.split("# drainplan-values.yaml\n").nth(1).unwrap().split("```").next().unwrap();
-    let values: Value = serde_saphyr::from_str(block).unwrap();
+fn the_samples_for_git_change_no_node() {
+    assert_eq!(documents("manifests/gitops/workers.yaml")[0]["spec"]["preflightOnly"], true);
+    // Flux would wait in vain for a plan that the chart does not create.
+    let checks = &documents("manifests/flux/drainplan.yaml")[0]["spec"]["healthChecks"];
+    assert!(checks.as_array().unwrap().iter().all(|check| check["kind"] != "DrainPlan"), "{checks}");
+    let values = json!({"maxCordonedNodes": "20%"});
     assert_eq!(documents("manifests/flux/drainplan/release.yaml")[2]["spec"]["values"], values);
     assert_eq!(
         documents("manifests/argocd/drainplan.yaml")[0]["spec"]["source"]["helm"]["valuesObject"],

@@ -2,6 +2,7 @@
 # The life of the chart in git, as docs/guides/git.md tells it. Each check continues the one before. Each tool's script has:
 #   TOOL                the value of `import kured --for`
 #   add_sample          writes the tool's sample into $GIT, and RELEASE is the file with its values
+#   watch_the_plan      lets the tool check the health of the chart's plan
 #   remove_drainplan    removes these files again, and is_gone says whether the tool has ended that removal
 #   heal                changes the Deployment, and waits until the tool has applied it again
 #   publish             commits, and lets the tool apply that now
@@ -52,6 +53,19 @@ installs() {
     edit "s|registry.example.com/platform|$REGISTRY|"
     publish
     shows Healthy Ready
+    await kubectl drainplan status
+    gone drainplans
+    gone daemonsets --all-namespaces
+}
+
+gets_weekly_reboots() {
+    local indent
+    # The values are the last key of each sample.
+    indent=$(sed -n 's/maxCordonedNodes:.*//p' "$RELEASE")
+    sed -n "/^components:/,/^\`/{/^\`/q; s/^/$indent/p}" docs/guides/reboots.md >>"$RELEASE"
+    watch_the_plan
+    publish
+    shows Healthy Ready
     is '0 22 * * SAT' plan '{.spec.windows[0].schedule}'
     is '' plan '{.metadata.annotations.helm\.sh/hook}'
     plan '{.metadata.uid}' >"$WORK/uid"
@@ -73,7 +87,7 @@ wrong_values_change_nothing() {
     local before change
     before=$(plan '{.metadata.generation}')
     cp "$RELEASE" "$WORK/right.yaml"
-    for change in 's|Europe/Berlin|CEST|;IANA' 's|windows:|windwos:|;windwos' 's|# pods: \{emptyDir: Evict\}|pods: {emptyDir: true}|;emptyDir' '/enabled: true/d;enabled is not'; do
+    for change in 's|Europe/Berlin|CEST|;IANA' 's|windows:|windwos:|;windwos' 's|^( *)windows:|\1pods: {emptyDir: true}\n&|;emptyDir' '/enabled: true/d;enabled is not'; do
         edit "${change%;*}; s|20%|30%|"
         publish
         refuses "${change##*;}"
@@ -180,6 +194,7 @@ replaces_kured() {
     publish
     await has "import kured --for $TOOL" kubectl drainplan import kured
     add_sample
+    watch_the_plan
     kubectl drainplan import kured --for "$TOOL" --registry "$REGISTRY" >"$RELEASE"
     needs_reboot n5
     publish
@@ -199,7 +214,8 @@ replaces_kured() {
 plan_status() { kubectl drainplan status drainplan-reboot || true; }
 
 checks_of_the_chart() {
-    check 'one commit installs drainplan, and it is healthy on a quiet day' installs
+    check 'one commit installs drainplan, and switches on no reboots' installs
+    check 'a commit adds the weekly reboots, which are healthy on a quiet day' gets_weekly_reboots
     check 'a commit changes the window' gets_a_new_window
     check 'wrong values are refused before anything changes' wrong_values_change_nothing
     check 'a freeze holds the plan until it leaves git' freezes

@@ -103,8 +103,6 @@ runs_to_its_end() {
 
 sample_is_applied() {
     cp manifests/gitops/* "$GIT/plans"
-    # The sample's window may be open when this test runs.
-    sed -i 's/^spec:/spec:\n  preflightOnly: true/' "$GIT/plans/workers.yaml"
     push
     await is '2027-01-03T00:00:00Z' field drainplan/workers-2026-12 '{.spec.exclusions[0].end}'
 }

@@ -1,10 +1,10 @@
-# Installs drainplan with the weekly reboots, for Argo CD 3.3 or newer. See docs/guides/git.md.
+# Installs the controller, for Argo CD 3.3 or newer. These values create no plan, and reboot no node. See docs/guides/git.md.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:
   name: drainplan
   namespace: argocd
-  # Without this, drainplan would stay and reboot nodes after the Application has left git.
+  # Without this, drainplan would stay and run its plans after the Application has left git.
   finalizers: [resources-finalizer.argocd.argoproj.io]
 spec:
   project: default
@@ -25,12 +25,3 @@ spec:
     helm:
       valuesObject:
         maxCordonedNodes: 20%
-        components:
-          reboot: true
-        reboot:
-          plan:
-            enabled: true
-            spec:
-              windows:
-              - {schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}   # drains start from 22:00 to 06:00
-              # pods: {emptyDir: Evict}  # deletes the data that kubectl drainplan forecast drainplan-reboot --all lists

@@ -1,4 +1,4 @@
-# Applies the folder with release.yaml, and reports the health of the plan. See docs/guides/git.md.
+# Applies the folder with release.yaml, and reports the health of drainplan. See docs/guides/git.md.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -12,11 +12,11 @@ spec:
   path: ./drainplan
   prune: true
   timeout: 5m
-  # A Job of the chart creates the plan, so `wait: true` would not see it.
   healthChecks:
   - {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, name: drainplan, namespace: drainplan-system}
   - {apiVersion: apps/v1, kind: Deployment, name: drainplan-controller, namespace: drainplan-system}
-  - {apiVersion: drainplan.dev/v1alpha1, kind: DrainPlan, name: drainplan-reboot}
+  # Uncomment the next line when you switch on the weekly reboots. A Job of the chart creates their plan, so `wait: true` would not see it.
+  # - {apiVersion: drainplan.dev/v1alpha1, kind: DrainPlan, name: drainplan-reboot}
   # Flux applies no commit while it waits for a check. So values that Helm refuses fail at once, and a plan that works counts as healthy.
   healthCheckExprs:
   - apiVersion: helm.toolkit.fluxcd.io/v2

@@ -3,6 +3,8 @@ kind: DrainPlan
 metadata:
   name: workers-2026-12
 spec:
+  # The plan only checks its nodes. Remove this line to let the plan drain them.
+  preflightOnly: true
   nodes:
     selector: {matchLabels: {pool: workers}}
   windows:

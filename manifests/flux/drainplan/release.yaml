@@ -1,4 +1,4 @@
-# Installs drainplan with the weekly reboots, for Flux 2.7 or newer. See docs/guides/git.md.
+# Installs the controller, for Flux 2.7 or newer. These values create no plan, and reboot no node. See docs/guides/git.md.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -41,12 +41,3 @@ spec:
     strategy: {name: RetryOnFailure}
   values:
     maxCordonedNodes: 20%
-    components:
-      reboot: true
-    reboot:
-      plan:
-        enabled: true
-        spec:
-          windows:
-          - {schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}   # drains start from 22:00 to 06:00
-          # pods: {emptyDir: Evict}  # deletes the data that kubectl drainplan forecast drainplan-reboot --all lists
