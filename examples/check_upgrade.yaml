@@ -18,13 +18,13 @@ jobs:
       env:
         URL: ${{ vars.DRAINPLAN_REPOSITORY }}
       run: cargo install --locked --profile quick --git "$URL" --bin kubectl-drainplan drainplan
-    # The JSON of a plan has secrets, so it is neither printed nor uploaded.
     - name: Plan
       run: |
         terraform -chdir=terraform init -input=false
         terraform -chdir=terraform plan -input=false -out="$RUNNER_TEMP/tfplan"
-        terraform -chdir=terraform show -json "$RUNNER_TEMP/tfplan" > "$RUNNER_TEMP/plan.json"
     # The step fails unless each pool that the plan rolls would succeed. The report is on the page of the run in either case.
-    # Without accepted findings, accepted.yaml is an empty file.
+    # Without accepted findings, accepted.yaml is an empty file. The JSON of a plan has secrets, so it is neither printed nor saved.
     - name: Forecast
-      run: kubectl drainplan forecast --pools "$RUNNER_TEMP/plan.json" --ignore accepted.yaml -o markdown >> "$GITHUB_STEP_SUMMARY"
+      run: |
+        terraform -chdir=terraform show -json "$RUNNER_TEMP/tfplan" |
+          kubectl drainplan forecast --pools - --ignore accepted.yaml -o markdown >> "$GITHUB_STEP_SUMMARY"

@@ -3,7 +3,9 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test says so by failing")]
 
 use std::fs;
+use std::io::Write as _;
 use std::path::Path;
+use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
@@ -104,6 +106,36 @@ fn a_correction_and_an_accepted_finding_let_the_pipeline_pass() {
         3,
         &["has expired after 2020-01-01"],
     );
+}
+
+#[test]
+fn a_plan_comes_through_a_pipe() {
+    let cluster = cluster("pipe");
+    // A `terraform show` that has failed prints nothing.
+    for (json, code, text) in [
+        (plan(&["jvm"]), 3, "would fail"),
+        (plan(&["small"]), 0, "would succeed"),
+        (String::new(), 1, "standard input"),
+    ] {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"));
+        command.env_clear().args(["forecast", "--from", &cluster, "--pools", "-"]);
+        let mut child =
+            command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        child.stdin.take().unwrap().write_all(json.as_bytes()).unwrap();
+        let output = child.wait_with_output().unwrap();
+        let printed = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
+        assert!(output.status.code() == Some(code) && printed.contains(text), "{}: {printed}", output.status);
+    }
+}
+
+/// The JSON of a plan has secrets.
+#[test]
+fn the_manual_pipes_each_plan() {
+    for page in [include_str!("../docs/guides/pipeline.md"), include_str!("../examples/check_upgrade.yaml")] {
+        let commands: Vec<&str> = page.lines().filter(|line| line.contains("show -json")).collect();
+        assert!(!commands.is_empty() && commands.iter().all(|line| line.contains(" |")), "{commands:?}");
+        assert_eq!(page.matches("--pools ").count(), page.matches("--pools -").count());
+    }
 }
 
 #[test]
