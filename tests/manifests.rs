@@ -321,6 +321,31 @@ fn standing_samples_are_valid_and_have_their_templates() {
     assert_eq!(standing.len(), 10);
 }
 
+/// The setting for all pods would also give up the data of each workload that comes later.
+#[test]
+fn samples_show_a_rule_for_the_data_of_one_workload() {
+    let samples = ["samples", "samples/jobs", "checks", "gitops"].map(documents).concat();
+    let mut rules = 0;
+    for file in samples.iter().map(|(file, _)| file).collect::<BTreeSet<_>>() {
+        let text = fs::read_to_string(file).unwrap();
+        assert!(!text.contains("emptyDir: Evict"), "{file}");
+        let starts =
+            ["# pods:\n", "#   rules:", "# rules:", "#   - {namespaceSelector", "# - {namespaceSelector"];
+        let edited = starts.iter().fold(text.clone(), |text, start| text.replace(start, &start[2..]));
+        if edited != text {
+            let written: Value = serde_saphyr::from_str(edited.rsplit("\n---\n").next().unwrap()).unwrap();
+            let plan = serde_json::to_value(serde_json::from_value::<DrainPlan>(written).unwrap()).unwrap();
+            let rule = &plan["spec"]["pods"]["rules"][0];
+            assert!(
+                rule["podSelector"].is_object() && rule["allow"] == json!(["EmptyDir"]),
+                "{file}: {rule}"
+            );
+            rules += 1;
+        }
+    }
+    assert!(rules >= 20, "only {rules} samples have a rule");
+}
+
 /// A preset version would upgrade the cluster of everybody who tries the file.
 #[test]
 fn samples_for_upgrades_are_refused_until_they_have_a_version() {

@@ -25,8 +25,10 @@ spec:
     selector:
       matchLabels:
         kubernetes.io/os: linux
-  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
-  # pods: {emptyDir: Evict}
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE prints the rule that gives up its data, such as:
+  # pods:
+  #   rules:
+  #   - {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: metrics-server}}, allow: [EmptyDir]}
   afterDrain:
     then: Uncordon
   checks:

@@ -27,8 +27,10 @@ spec:
     selector:
       matchLabels:
         kubernetes.io/os: linux
-  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
-  # pods: {emptyDir: Evict}
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE prints the rule that gives up its data, such as:
+  # pods:
+  #   rules:
+  #   - {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: rook-ceph}}, podSelector: {matchLabels: {app: rook-ceph-operator}}, allow: [EmptyDir]}
   afterDrain:
     then: Uncordon
   checks:

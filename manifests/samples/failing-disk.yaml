@@ -24,8 +24,9 @@ spec:
   # One node may fail to drain. A second failed node ends the current run.
   maxFailedNodes: 1
   pods:
-    # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
-    # emptyDir: Evict
+    # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE prints the rule that gives up its data, such as:
+    # rules:
+    # - {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: metrics-server}}, allow: [EmptyDir]}
     # If one pod can never be evicted, the plan still evicts the other pods. The node then stays cordoned, and the plan
     # tries the last pod again every hour.
     whenBlocked: EvictOthers

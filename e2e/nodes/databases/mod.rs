@@ -180,7 +180,7 @@ async fn ready_check_passes(cluster: &Cluster) -> Result<()> {
         "kubectl apply --server-side -f {READY_CHECK} --selector drainplan.dev/aggregate-to-checks
         account=system:serviceaccount:drainplan-system:drainplan-controller
         until kubectl auth can-i list clusters --as $account; do ((SECONDS < 90)); sleep 1; done
-        sed 's/# pods:/pods:/' {READY_CHECK} | kubectl apply --server-side -f -"
+        sed 's/# pods:$/pods: {{emptyDir: Evict}}/' {READY_CHECK} | kubectl apply --server-side -f -"
     );
     cluster.sh(&apply).await?;
     let result = preflight_result(&plan).await;

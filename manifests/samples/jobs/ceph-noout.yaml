@@ -152,9 +152,9 @@ spec:
   # One node may fail to drain. A second failed node ends the plan. A failed reboot always stops the plan.
   maxFailedNodes: 1
   pods:
-    # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
-    # emptyDir: Evict
     rules:
+    # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE prints the rule that gives up its data, such as:
+    # - {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: metrics-server}}, allow: [EmptyDir]}
     # A running Job gets ten minutes, while the other pods of its node stay.
     - podSelector:
         matchExpressions:

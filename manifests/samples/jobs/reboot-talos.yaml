@@ -80,8 +80,10 @@ spec:
   # pace: {allowControlPlaneOutage: true}
   # One node may fail to drain. A second failed node ends the plan. A failed reboot always stops the plan.
   maxFailedNodes: 1
-  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
-  # pods: {emptyDir: Evict}
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE prints the rule that gives up its data, such as:
+  # pods:
+  #   rules:
+  #   - {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: metrics-server}}, allow: [EmptyDir]}
   timeouts:
     node: 30m
     maintenance: 20m

@@ -110,8 +110,10 @@ spec:
       - {key: node-role.kubernetes.io/control-plane, operator: DoesNotExist}
   repeat: WhenNeeded
   maxFailedNodes: 0
-  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
-  # pods: {emptyDir: Evict}
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast upgrade-k3s-workers prints the rule that gives up its data:
+  # pods:
+  #   rules:
+  #   - {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: metrics-server}}, allow: [EmptyDir]}
   timeouts:
     node: 15m
     maintenance: 20m

@@ -84,8 +84,10 @@ spec:
   maxFailedNodes: 0
   # Uncomment the next line to only cordon each node. Its pods are not evicted, and keep running while k3s restarts.
   # pods: {rules: [{action: Skip}]}
-  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
-  # pods: {emptyDir: Evict}
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE prints the rule that gives up its data, such as:
+  # pods:
+  #   rules:
+  #   - {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: metrics-server}}, allow: [EmptyDir]}
   timeouts:
     node: 15m
     maintenance: 20m

@@ -148,8 +148,10 @@ spec:
   # pace: {allowControlPlaneOutage: true}
   # The first failed node ends the current run, so that a corrected version takes effect at once. A failed upgrade always stops the plan.
   maxFailedNodes: 0
-  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE lists the data that the next line deletes.
-  # pods: {emptyDir: Evict}
+  # A pod with an emptyDir volume blocks its node. kubectl drainplan forecast -f FILE prints the rule that gives up its data, such as:
+  # pods:
+  #   rules:
+  #   - {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: metrics-server}}, allow: [EmptyDir]}
   timeouts:
     node: 15m
     maintenance: 30m
