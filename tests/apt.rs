@@ -28,6 +28,7 @@ pub const TESTS: &[Test] = &[
         "reaches_the_next_minor_version_and_changes_no_source",
         reaches_the_next_minor_version_and_changes_no_source,
     ),
+    ("kubeadm_drops_no_edit_without_consent", kubeadm_drops_no_edit_without_consent),
     ("k3s_and_rke2_only_check_before_the_drain", k3s_and_rke2_only_check_before_the_drain),
     (
         "k3s_refuses_before_the_drain_what_its_upgrade_would",
@@ -428,6 +429,62 @@ fn reaches_the_next_minor_version_and_changes_no_source() {
             assert_eq!(machine.sh("grep -r . etc/apt"), before, "{sample}");
         }
     }
+}
+
+/// The output of `kubeadm upgrade diff` after edits by hand. The ConfigMap also has `--profiling` for the API server, and kubeadm sorts it.
+const DIFF: &str = r#"[upgrade/diff] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
+--- /etc/kubernetes/manifests/kube-apiserver.yaml
++++ new manifest
+@@ -12,13 +12,11 @@
+     - kube-apiserver
+-    - "--profiling=false"
+-    - --audit-log-path=/var/log/audit/log
+     - --allow-privileged=true
++    - --profiling=false
+-    image: registry.k8s.io/kube-apiserver:v1.33.4
++    image: registry.k8s.io/kube-apiserver:v1.34.3
+     volumeMounts:
+-    - name: audit
+-      mountPath: /var/log/audit
+--- /etc/kubernetes/manifests/kube-scheduler.yaml
++++ new manifest
+@@ -14,8 +14,7 @@
+-    - --bind-address=0.0.0.0
+-    - --profiling=false
++    - --bind-address=127.0.0.1
+"#;
+
+fn kubeadm_drops_no_edit_without_consent() {
+    let machine = Machine::new("edits");
+    machine.sh("mkdir -p etc/kubernetes/manifests; touch etc/kubernetes/manifests/kube-apiserver.yaml");
+    machine.stand_in("kubectl", "echo 'kubernetesVersion: v1.33.4'");
+    machine.stand_in("kubeadm", "cat diff");
+    let check = |may_drop| {
+        machine.run_with("upgrade-kubeadm", &[BEFORE_DRAIN, ("NODE_NAME", "n1"), ("MAY_DROP", may_drop)])
+    };
+    fails_with(&check(""), "No such file");
+
+    machine.write("diff", DIFF);
+    let output = check("");
+    fails_with(&output, "kubeadm would drop these lines on n1");
+    let errors = String::from_utf8(output.stderr).unwrap();
+    let mut lost: Vec<&str> =
+        errors.lines().filter_map(|line| line.strip_prefix("/etc/kubernetes/manifests/kube-")).collect();
+    lost.sort_unstable();
+    assert_eq!(
+        lost,
+        [
+            "apiserver.yaml: --audit-log-path=/var/log/audit/log",
+            "apiserver.yaml: mountPath: /var/log/audit",
+            "scheduler.yaml: --bind-address=0.0.0.0",
+            "scheduler.yaml: --profiling=false",
+        ]
+    );
+    fails_with(&check("audit|--profiling="), "--bind-address");
+    assert!(check("audit|kube-scheduler").status.success());
+
+    machine.write("diff", DIFF.lines().next().unwrap());
+    assert!(check("").status.success());
 }
 
 fn k3s_and_rke2_only_check_before_the_drain() {

@@ -35,6 +35,8 @@ spec:
               privileged: true
             env:
             - {name: DEBIAN_FRONTEND, value: noninteractive}
+            # The upgrade stops at a flag or a mount that kubeadm would drop, unless it matches this regular expression, such as --v=|--profiling=.
+            - {name: MAY_DROP, value: ""}
             # The plan runs this template twice on each node: before the cordon, and as the maintenance.
             - name: STEP
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['drainplan.dev/job']"}}
@@ -92,6 +94,20 @@ spec:
                   when_unlocked apt-mark hold "$1"
               }
               as_admin() { kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system "$@"; }
+              # kubeadm writes the static pods anew from its ConfigMap, without the edits that were made by hand. The installed kubeadm
+              # shows these edits without the new defaults of the next version. A line that only moves is not lost.
+              refuse_lost_edits() {
+                  changes=$(kubeadm upgrade diff)
+                  lost=$(printf '%s\n' "$changes" | tr -d "\"'" | awk '
+                      BEGIN { may_drop = ENVIRON["MAY_DROP"] }
+                      $1 == "---" { file = $2 }
+                      /^[-+] +(- +)?(--|mountPath:)/ { step = /^-/ ? 1 : -1; sub(/^. +(- +)?/, ""); count[file ": " $0] += step }
+                      END { for (line in count) if (count[line] > 0 && (may_drop == "" || line !~ may_drop)) print line }')
+                  [ -n "$lost" ] || return 0
+                  printf 'kubeadm would drop these lines on %s:\n%s\n' "$NODE_NAME" "$lost" >&2
+                  echo "Add them to extraArgs or extraVolumes in the ConfigMap kube-system/kubeadm-config, or to MAY_DROP in this template." >&2
+                  exit 1
+              }
               # This directory marks the node that has begun the upgrade, so that it also finishes the upgrade after a failure.
               backup=/var/lib/drainplan/before-$version
               is_first=false
@@ -99,6 +115,7 @@ spec:
                   configuration=$(as_admin get configmap kubeadm-config --output 'jsonpath={.data.ClusterConfiguration}')
                   present=$(printf '%s\n' "$configuration" | sed -n 's/^kubernetesVersion: v//p')
                   if dpkg --compare-versions "${present:?}" lt "$version"; then is_first=true; fi
+                  if [ "$STEP" != maintenance ]; then refuse_lost_edits; fi
               fi
 
               if [ "$STEP" != maintenance ]; then
