@@ -139,12 +139,16 @@ async fn an_alert_holds_a_plan_back(env: CaseEnv) -> Result<()> {
     let spellings = json!([
         {"name": "misspelt", "query": "disk_broken > 1 or disk_brokn > 1 or rate(errors_totl[1m]) > 0"},
         {"name": "correct", "query": "sum by (job) (disk_broken) > 1 unless on (job) up == 0"},
+        {"name": "label", "query": "up{job=\"test\"} == 0 or up{job=~\"tset$\"} == 0 or up{job=\"tset\"} == 0"},
+        {"name": "rare-label", "query": "{__name__=~\"up\", job=\"repair\"} == 1"},
         {"name": "rare", "query": "{__name__=~\"disk_errors\"} > 0"},
     ]);
     let spellings = env.plan("spellings", with_checks(&b, spellings)).await?;
     has_result(&spellings, "misspelt", CheckResult::NoObjects, "no series of disk_brokn and errors_totl:")
         .await?;
-    for name in ["correct", "rare"] {
+    let absent = r#"no series of up{job="tset"} and up{job=~"tset$"}:"#;
+    has_result(&spellings, "label", CheckResult::NoObjects, absent).await?;
+    for name in ["correct", "rare", "rare-label"] {
         has_result(&spellings, name, CheckResult::Passing, "returns nothing").await?;
     }
     spellings.delete().await?;

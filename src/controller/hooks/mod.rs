@@ -2,7 +2,7 @@
 //!
 //! The planner asks by a request, and this folder answers with a plain value. [`objects`] lists the objects of a check, and passes
 //! them to the [`evaluator`]: a process of its own that runs the [`expression`], after comparing its fields with the [`schema`] of the
-//! kind. [`prometheus`] sends queries, and [`promql`] finds their metrics. [`jobs`] creates, starts and reads Jobs, which [`template`]
+//! kind. [`prometheus`] sends queries, and [`promql`] finds their selectors. [`jobs`] creates, starts and reads Jobs, which [`template`]
 //! builds and [`job_state`] judges.
 
 pub mod evaluator;

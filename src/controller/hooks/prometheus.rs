@@ -1,4 +1,4 @@
-//! Checks on Prometheus: an instant query, whose result must be empty although its metrics exist.
+//! Checks on Prometheus: an instant query, whose result must be empty although its selectors match series.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -14,7 +14,7 @@ use kube::client::Body;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 
-use super::promql;
+use super::promql::{self, Selector};
 use crate::api::words::list;
 use crate::api::{CheckResult, visible_line};
 use crate::controller::process::error_text::sentence;
@@ -31,8 +31,8 @@ const HINT: &str = "PromQL info:";
 const OWN_ALERTS: &str = "Drainplan";
 /// The metrics that Prometheus writes itself, and that have series only while an alert is active.
 const ALERT_METRICS: [&str; 2] = ["ALERTS", "ALERTS_FOR_STATE"];
-/// The label that has the name of a metric without series.
-const ABSENT: &str = "absent_metric";
+/// The label that has the index of a selector without series.
+const ABSENT: &str = "absent_selector";
 
 /// The way to Prometheus, or to a server with the same API.
 pub struct Prometheus {
@@ -136,36 +136,39 @@ impl Prometheus {
         Ok(Self { client: web.client, path, login, tenant })
     }
 
-    /// Sends a query. An empty result passes only if its metrics exist, because a misspelt metric returns nothing too.
+    /// Sends a query. An empty result passes only if its series exist, because a misspelt metric or label returns nothing too.
     pub async fn check(&self, query: &str) -> CheckAnswer {
         let answer = async {
             let answer = judge(query, self.ask(query).await?);
             if answer.result == CheckResult::Passing {
-                self.ensure_metrics(query).await?;
+                self.ensure_series(query).await?;
             }
             Ok(answer)
         };
         answer.await.unwrap_or_else(|refusal| refusal)
     }
 
-    /// Fails unless each metric of a query has a series now.
-    async fn ensure_metrics(&self, query: &str) -> Result<(), CheckAnswer> {
-        let names = promql::metrics(query).into_iter().filter(|name| !ALERT_METRICS.contains(name));
-        let tests: Vec<String> = names
-            .map(|name| {
-                format!(r#"label_replace(absent({{__name__={name:?}}}), "{ABSENT}", {name:?}, "", "")"#)
-            })
-            .collect();
-        if tests.is_empty() {
+    /// Fails unless each selector of a query matches a series now.
+    async fn ensure_series(&self, query: &str) -> Result<(), CheckAnswer> {
+        let selectors: Vec<Selector<'_>> =
+            promql::selectors(query).into_iter().filter(needs_series).collect();
+        if selectors.is_empty() {
             return Ok(());
         }
+        let test = |(index, selector)| {
+            format!(r#"label_replace(absent({selector}), "{ABSENT}", "{index}", "", "")"#)
+        };
+        let tests: Vec<String> = selectors.iter().enumerate().map(test).collect();
         let Found { series, gap } = self.ask(&tests.join(" or ")).await?;
-        let absent: Vec<&String> = series.iter().filter_map(|series| series.metric.get(ABSENT)).collect();
+        let indexes = series.iter().filter_map(|series| series.metric.get(ABSENT)?.parse::<usize>().ok());
+        let absent: BTreeSet<&Selector<'_>> = indexes.filter_map(|index| selectors.get(index)).collect();
         let Some(first) = absent.first() else { return gap.map_or(Ok(()), Err) };
+        let names: Vec<String> = absent.iter().map(ToString::to_string).collect();
         let why = format!(
-            "Prometheus has no series of {}: correct the name, or repair its exporter. If the metric exists only during a problem, \
-             write {{__name__=~{first:?}}}",
-            list(&absent)
+            "Prometheus has no series of {}: correct the name or the labels, or repair the exporter. If the series exist only during a \
+             problem, write {}",
+            list(&names),
+            first.with_pattern_as_name()
         );
         Err(CheckAnswer::new(CheckResult::NoObjects, visible_line(&why)))
     }
@@ -195,6 +198,11 @@ impl Prometheus {
         let code = response.status();
         Ok((code, read_body(response.into_body(), MAX_BYTES).await.map_err(anyhow::Error::from_boxed)?))
     }
+}
+
+/// Whether a selector must match a series. A pattern as the name says that the series exist only during a problem.
+fn needs_series(selector: &Selector<'_>) -> bool {
+    !selector.has_pattern_as_name() && selector.name().is_none_or(|name| !ALERT_METRICS.contains(&name))
 }
 
 /// The result of a query.
@@ -361,14 +369,17 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_empty_result_passes_only_if_its_metrics_exist() {
+    async fn an_empty_result_passes_only_if_each_selector_has_series() {
         use CheckResult::{Error, NoObjects, Passing};
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
         let routes = Router::new().fallback(async |form: String| {
-            let absent =
-                ["typo", "ALERTS"].into_iter().find(|name| form.contains("absent") && form.contains(name));
-            let series = Vec::from_iter(absent.map(|name| serde_json::json!({"metric": {ABSENT: name}})));
+            let form = percent_encoding::percent_decode_str(&form).decode_utf8_lossy();
+            let tests = form.split("label_replace(absent(").skip(1);
+            let absent = tests.filter(|test| test.contains("typo") || test.contains("ALERTS"));
+            // The last arguments are the value of the label, and two empty strings.
+            let series: Vec<_> =
+                absent.map(|test| serde_json::json!({"metric": {ABSENT: test.rsplit('"').nth(5)}})).collect();
             let is_partial = form.contains("absent") && form.contains("remote");
             let data = serde_json::json!({"resultType": "vector", "result": series});
             serde_json::json!({"status": "success", "data": data, "isPartial": is_partial}).to_string()
@@ -378,7 +389,11 @@ mod tests {
         for (query, result, part) in [
             ("up == 0 or rate(typo[5m]) > 0", NoObjects, "no series of typo:"),
             ("remote > 0", Error, "isPartial"),
-            (r#"up{job="typo"} == 0"#, Passing, ""),
+            (r#"up{job="typo"} == 0"#, NoObjects, r#"no series of up{job="typo"}:"#),
+            (r#"up{job="kafka"} == 0 or up{job=~"typo$"} == 0"#, NoObjects, r#"of up{job=~"typo$"}:"#),
+            (r#"{job="typo"} == 0"#, NoObjects, r#"write {__name__=~".+", job="typo"}"#),
+            (r#"up{job="kafka"} == 0"#, Passing, ""),
+            (r#"{__name__=~"errors", code="typo"} > 0"#, Passing, ""),
             (r#"{__name__=~"typo"} > 0"#, Passing, ""),
             (r#"ALERTS{severity="critical"} or up == 0"#, Passing, ""),
         ] {

@@ -1,17 +1,74 @@
-//! Finds the names of the metrics in a query that Prometheus has accepted.
+//! Finds the selectors of series in a query that Prometheus has accepted.
 //!
 //! A full parser would refuse the functions of newer servers, and the dialect of VictoriaMetrics.
 
 use std::collections::BTreeSet;
+use std::fmt;
+use std::iter::once;
 
 /// The keywords that a list of labels may follow.
 const BEFORE_LABELS: [&str; 6] = ["by", "without", "on", "ignoring", "group_left", "group_right"];
 
-/// Returns the metrics that a query selects by their whole names. A pattern, as in `{__name__=~"a"}`, is no name.
-pub fn metrics(query: &str) -> BTreeSet<&str> {
+/// A selector of series, such as `up{job="kafka"}`.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub struct Selector<'q> {
+    /// The name before the braces.
+    prefix: Option<&'q str>,
+    /// The tokens of each matcher between the braces.
+    matchers: Vec<Vec<&'q str>>,
+}
+
+impl<'q> Selector<'q> {
+    /// Takes the tokens after an opening brace, up to the closing one.
+    fn take(prefix: Option<&'q str>, rest: &mut &[&'q str]) -> Self {
+        let matchers = take_until(rest, "}").split(|token| *token == ",");
+        Self { prefix, matchers: matchers.filter(|matcher| !matcher.is_empty()).map(<[_]>::to_vec).collect() }
+    }
+
+    /// Returns the whole name of the metric. A pattern, as in `{__name__=~"a"}`, is no name.
+    pub fn name(&self) -> Option<&'q str> {
+        self.prefix.or_else(|| self.matchers.iter().find_map(|matcher| name_in(matcher)))
+    }
+
+    /// Whether a pattern selects the metric, as in `{__name__=~"a"}`.
+    pub fn has_pattern_as_name(&self) -> bool {
+        self.matchers.iter().any(|matcher| matcher.starts_with(&["__name__", "=", "~"]))
+    }
+
+    /// Returns the selector with a pattern in place of its name.
+    pub fn with_pattern_as_name(&self) -> String {
+        let pattern = format!("__name__=~{:?}", self.name().unwrap_or(".+"));
+        let labels = self.matchers.iter().filter(|matcher| name_in(matcher).is_none());
+        let matchers: Vec<String> = once(pattern).chain(labels.map(|matcher| text_of(matcher))).collect();
+        format!("{{{}}}", matchers.join(", "))
+    }
+}
+
+impl fmt::Display for Selector<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let matchers: Vec<String> = self.matchers.iter().map(|matcher| text_of(matcher)).collect();
+        match self.prefix {
+            Some(name) if matchers.is_empty() => f.write_str(name),
+            prefix => write!(f, "{}{{{}}}", prefix.unwrap_or_default(), matchers.join(", ")),
+        }
+    }
+}
+
+/// Joins the tokens of a matcher. VictoriaMetrics allows `or` between two matchers.
+fn text_of(matcher: &[&str]) -> String {
+    matcher
+        .iter()
+        .map(
+            |token| if token.eq_ignore_ascii_case("or") { format!(" {token} ") } else { (*token).to_owned() },
+        )
+        .collect()
+}
+
+/// Returns the selectors of a query.
+pub fn selectors(query: &str) -> BTreeSet<Selector<'_>> {
     let tokens = tokens(query);
     let mut rest = tokens.as_slice();
-    let mut names = BTreeSet::new();
+    let mut found = BTreeSet::new();
     // A word after an operand is an operator or a keyword, such as `unless` or `offset`.
     let mut follows_operand = false;
     while let [token, after @ ..] = rest {
@@ -20,7 +77,7 @@ pub fn metrics(query: &str) -> BTreeSet<&str> {
         let next = rest.first().map_or_default(|next| next.to_ascii_lowercase());
         follows_operand = match word.as_str() {
             "{" => {
-                names.extend(take_until(&mut rest, "}").split(|token| *token == ",").filter_map(name_in));
+                found.insert(Selector::take(None, &mut rest));
                 true
             }
             "[" => {
@@ -42,13 +99,18 @@ pub fn metrics(query: &str) -> BTreeSet<&str> {
             word if follows_operand || word == "bool" || !word.starts_with(is_of_word) => false,
             // A function or an aggregation.
             _ if ["(", "by", "without"].contains(&next.as_str()) => false,
+            _ if next == "{" => {
+                rest.split_off_first();
+                found.insert(Selector::take(Some(token), &mut rest));
+                true
+            }
             _ => {
-                names.insert(*token);
+                found.insert(Selector { prefix: Some(token), matchers: Vec::new() });
                 true
             }
         };
     }
-    names
+    found
 }
 
 /// Returns the name in a matcher such as `__name__="up"` or `"up"`.
@@ -107,21 +169,47 @@ mod tests {
     use super::*;
 
     #[test]
-    fn finds_the_metrics_and_no_other_word() {
+    fn finds_the_selectors_and_no_other_word() {
         for (query, expected) in [
             ("up == 0", "up"),
-            (r#"a{job="b}", c=~'d\'e'} > 1e-3 or absent(job:f:rate5m) # g"#, "a job:f:rate5m"),
+            (
+                r#"a{job="b}", c=~'d\'e'} > 1e-3 or absent(job:f:rate5m) # g"#,
+                r#"a{job="b}", c=~'d\'e'} job:f:rate5m"#,
+            ),
             ("sum by (job, zone) (rate(a[5m:1m] offset -1h)) > bool Inf", "a"),
             ("SUM(a) WITHOUT (job) unless on (x) b", "a b"),
             ("a * ignoring (x) group_left (y) b / on () group_right c", "a b c"),
             ("a @ start() atan2 b # c\n and d > .5", "a b d"),
             (r#"label_replace(a, "b", `c\`, "d", "") + topk(3, e)"#, "a e"),
-            (r#"{__name__="a", b="c"} or {"d.e", "f"="g"}"#, "a d.e"),
-            (r#"{__name__=~"a"} or {__name__!="b", job="c"} or vector(time()) < 0"#, ""),
+            (r#"{__name__="a", b="c"} or {"d.e", "f"="g"}"#, r#"{"d.e", "f"="g"} {__name__="a", b="c"}"#),
+            (
+                r#"{__name__=~"a"} or {__name__!="b", job="c"} or vector(time()) < 0"#,
+                r#"{__name__!="b", job="c"} {__name__=~"a"}"#,
+            ),
+            ("a { b != 'c', # d\n } + a{b!='c'} + a{}", "a a{b!='c'}"),
+            (r#"a{b="c" or d="e"}"#, r#"a{b="c" or d="e"}"#),
             ("rate(a) keep_metric_names", "a"),
-            ("é{\"", "é"),
+            ("é{\"", "é{\"}"),
         ] {
-            assert_eq!(Vec::from_iter(metrics(query)).join(" "), expected, "{query}");
+            let found: Vec<String> = selectors(query).iter().map(Selector::to_string).collect();
+            assert_eq!(found.join(" "), expected, "{query}");
+        }
+    }
+
+    #[test]
+    fn writes_the_name_as_a_pattern_and_keeps_the_labels() {
+        for (query, expected) in [
+            ("a", r#"{__name__=~"a"}"#),
+            (r#"a{b=~"5.."}"#, r#"{__name__=~"a", b=~"5.."}"#),
+            (r#"{b="c", __name__="a"}"#, r#"{__name__=~"a", b="c"}"#),
+            (r#"{b="c"}"#, r#"{__name__=~".+", b="c"}"#),
+        ] {
+            let selector = selectors(query).pop_first().unwrap();
+            assert_eq!(selector.with_pattern_as_name(), expected);
+            assert!(
+                !selector.has_pattern_as_name()
+                    && selectors(expected).iter().all(Selector::has_pattern_as_name)
+            );
         }
     }
 }
