@@ -8,7 +8,7 @@ use super::new_plans::answers;
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{
     Columns, DrainPlan, DrainPlanStatus, NewNodes, NodePhase, NodeReason, NodeStage, PlanPhase,
-    ProblemReason, StallReason, names,
+    ProblemReason, StallReason, WarningReason, names,
 };
 use harness::{CaseEnv, Check, PlanRun, Recorder, command, is_ready, nodes, program};
 use jiff::SignedDuration;
@@ -20,6 +20,7 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::case::{Case, own};
+use super::drain_command::{run, text};
 use super::fleet::{boot, label};
 use super::recorded::{api, restore};
 use super::spellings::{apply_until, plan};
@@ -56,13 +57,13 @@ async fn finishes_what_3cfe0d1_stored(env: CaseEnv) -> Result<()> {
     check_columns(&env, &stored).await
 }
 
-/// The same for this release, and a Deployment with an extra replica and the backup of `doctor --fix`.
+/// The same for this release, and a Deployment with an extra replica, which the plan and `doctor` name, and the backup of `doctor --fix`.
 async fn finishes_what_4b890a5_stored(env: CaseEnv) -> Result<()> {
     surge::install(&env, "surge").await?;
     let stored = upgrade_from(&env, "4b890a5").await?;
     env.installation.controller.start().await?;
     finish_plans(&env, &stored).await?;
-    finish_surge(&env).await?;
+    finish_surge(&env, &stored).await?;
     check_columns(&env, &stored).await?;
     restore_backup(&env, "4b890a5").await
 }
@@ -506,7 +507,7 @@ async fn finish_with_jobs(
         finish_check(env),
         Box::pin(more)
     )?;
-    finish_surge(env).await?;
+    finish_surge(env, &stored).await?;
     check_columns(env, &stored).await?;
     restore_backup(env, release).await
 }
@@ -570,11 +571,29 @@ async fn finish_check(env: &CaseEnv) -> Result<()> {
     ends(env, "checked", PlanPhase::Completed).await.map(drop)
 }
 
-async fn finish_surge(env: &CaseEnv) -> Result<()> {
-    completes_with_new_pods(env, "surge").await?;
+/// The move ends. If the release has added a replica for it, the plan and `doctor` print the command that takes this replica back.
+async fn finish_surge(env: &CaseEnv, stored: &BTreeMap<String, Value>) -> Result<()> {
+    let status = completes_with_new_pods(env, "surge").await?;
     env.node_becomes("surge", false, &[]).await?;
-    let single = Api::<Deployment>::namespaced(env.client(), "default").get("single").await?;
-    ensure!(single.spec.replicas == Some(1), "the extra replica stays: {:?}", single.spec.replicas);
+    let deployments = Api::<Deployment>::namespaced(env.client(), "default");
+    let doctor = async || Ok::<_, anyhow::Error>(text(&run(env, &["doctor", "-n", "default"]).await?));
+    if stored.get("surge").is_some_and(|plan| plan["status"]["surges"].is_array()) {
+        let command = "scale deployment/single -n default --current-replicas=2 --replicas=1";
+        let warning =
+            status.warnings.iter().find(|it| it.known_reason() == Some(WarningReason::ExtraReplica));
+        ensure!(warning.is_some_and(|it| it.message.contains(command)), "plan surge: {status:?}");
+        answers(env, "status surge", 0, &["Deployment default/single", command]).await?;
+        let report = doctor().await?;
+        ensure!(report.contains(&format!("\n  kubectl {command}")), "doctor says: {report}");
+        env.installation.testbed.kubectl(&command.split(' ').collect::<Vec<_>>()).await?;
+    }
+    let replicas = deployments.get("single").await?.spec.replicas;
+    ensure!(replicas == Some(1), "the extra replica stays: {replicas:?}");
+    let report = doctor().await?;
+    ensure!(
+        !report.contains("kubectl scale deployment/single -n default --current"),
+        "doctor says: {report}"
+    );
     Ok(())
 }
 

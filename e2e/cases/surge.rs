@@ -243,8 +243,8 @@ async fn as_controller(env: &CaseEnv) -> Result<Client> {
     Ok(Client::try_from(config)?)
 }
 
-/// Without the component the node is not touched, and the status names the component. With it, the admission policies refuse any other
-/// change of a pod or scale by the controller.
+/// Without the component the node is not touched, and the status names the component. With it, the admission policy refuses any other
+/// change of a pod by the controller, which may scale no Deployment.
 async fn needs_its_component_and_no_more_permissions(env: CaseEnv) -> Result<()> {
     env.installation.remove_component("surge").await?;
     let nodes = env.nodes(["a"], 110).await?;
@@ -294,7 +294,7 @@ async fn only_moves(env: &CaseEnv) -> Result<()> {
         let scale = Patch::Merge(json!({"spec": {"replicas": replicas}}));
         denied(
             scales.patch_scale("queue", &params, &scale).await,
-            "drainplan may only take one replica back",
+            "cannot patch resource \"deployments/scale\"",
         )?;
     }
     let deleted = pods.delete(&pod, &DeleteParams::default()).await;

@@ -1,5 +1,5 @@
-# RBAC can only allow to change a whole pod, and any scale. These policies limit the controller to what it needs.
-# They apply to this service account alone.
+# RBAC can only allow to change a whole pod. This policy limits the controller to what it needs.
+# It applies to this service account alone.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -86,31 +86,4 @@ metadata:
   name: drainplan-controller-pods
 spec:
   policyName: drainplan-controller-pods
-  validationActions: [Deny]
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: drainplan-controller-scale
-spec:
-  failurePolicy: Fail
-  matchConstraints:
-    resourceRules:
-    - apiGroups: [apps]
-      apiVersions: [v1]
-      operations: [UPDATE]
-      resources: [deployments/scale]
-  matchConditions:
-  - name: is-drainplan
-    expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:drainplan-controller$')
-  validations:
-  - expression: object.spec.?replicas.orValue(0) == oldObject.spec.?replicas.orValue(0) - 1 && object.spec.?replicas.orValue(0) > 0
-    message: drainplan may only take one replica back from a Deployment, and never the last one
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: drainplan-controller-scale
-spec:
-  policyName: drainplan-controller-scale
   validationActions: [Deny]

@@ -8,10 +8,6 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [patch]
-# Take back a replica that 0ba36e99 or an earlier release has added.
-- apiGroups: [apps]
-  resources: [deployments/scale]
-  verbs: [patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -176,10 +176,6 @@ impl ApiWorker {
             Request::CheckPermission { right, namespace } => self.check_permission(right, namespace).await,
             Request::Delete(deletion) => self.delete(deletion).await,
             Request::PatchPod(patch) => self.patch_pod(patch).await,
-            Request::TakeBackReplica(deployment) => {
-                let result = self.send(surge::take_back(&self.client, &deployment)).await;
-                Outcome::ReplicaTakenBack { deployment, result: result.map_err(Failure::from) }
-            }
             Request::Evict(eviction) => self.evict(eviction).await,
             Request::Probe { probe, at } => self.probe(probe, at).await,
             Request::Job(request) => self.step_job(&request).await,

@@ -69,12 +69,6 @@ fn log(outcome: &Outcome, plans: &PlanStore) {
             let namespace = namespace.as_deref().unwrap_or("all namespaces");
             log_failure("checking a permission", namespace, failure);
         }
-        Outcome::ReplicaTakenBack { deployment, result } => match result {
-            Ok(()) => {
-                tracing::info!(namespace = %deployment.namespace, deployment = %deployment.name, "extra replica taken back");
-            }
-            Err(failure) => log_failure("changing the scale of a Deployment", &deployment.name, failure),
-        },
         Outcome::Deletion { deletion, result } => match result {
             Ok(()) => tracing::warn!(pod = %deletion.pod.name, namespace = %deletion.pod.namespace,
                 "pod deleted at the deadline of its node (onNodeTimeout: DeletePods)"),

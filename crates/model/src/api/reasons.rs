@@ -476,6 +476,9 @@ reasons! {
         StatusPruned,
         /// The plan evicts the pods of Karpenter's nodes before new nodes exist. See docs/guides/karpenter.md.
         EvictsBeforeKarpenter,
+        /// An earlier release has added a replica to a Deployment for `pods.surge`. Take it back with the command in the message. See
+        /// docs/reference/moves.md#the-replicas-of-earlier-releases.
+        ExtraReplica,
     }
 }
 
@@ -543,6 +546,7 @@ impl WarningReason {
                 | Self::WorkloadNotBack
                 | Self::StatusPruned
                 | Self::EvictsBeforeKarpenter
+                | Self::ExtraReplica
         )
     }
 

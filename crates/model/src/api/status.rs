@@ -180,8 +180,8 @@ pub struct DrainPlanStatus {
     /// budget or the spec has changed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unanswered: Vec<UnansweredNode>,
-    /// Deployments to which an earlier release has added a replica for pods.surge. The controller takes that replica back, and
-    /// then empties this list.
+    /// Deployments to which an earlier release has added a replica for pods.surge. The warning ExtraReplica has the command that
+    /// takes that replica back.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub surges: Vec<SurgedDeployment>,
     /// The workloads whose pods this plan evicts. A workload stays in the list until it has as many available pods as it had
@@ -517,11 +517,11 @@ pub struct SurgedDeployment {
     /// Name of the node that the pod leaves.
     #[serde(default)]
     pub node: String,
-    /// The original number of replicas. The plan scales the Deployment back to this number.
+    /// The original number of replicas.
     pub replicas: i32,
     /// When the plan decided to add a replica. After a failed attempt, this is the time of the failure.
     pub since: Time,
-    /// Whether the plan has added the replica. After a failed attempt, true means that the plan still has to remove the replica.
+    /// Whether the plan has added the replica. After a failed attempt, true means that the plan had not removed the replica yet.
     #[serde(default, skip_serializing_if = "is_false")]
     pub scaled: bool,
     /// Number of the attempt, counted from 1.

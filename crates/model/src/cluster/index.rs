@@ -251,7 +251,6 @@ impl Cluster {
     /// Adds or replaces a workload.
     pub fn apply_workload(&mut self, workload: Workload) {
         self.revisions.changed(&workload.namespace);
-        self.surges.update_workload(&workload);
         match workload.min_ready_seconds {
             0 => self.min_ready.remove(&workload.uid),
             seconds => self.min_ready.insert(workload.uid.clone(), seconds),
@@ -268,7 +267,6 @@ impl Cluster {
     pub fn delete_workload(&mut self, uid: &str) {
         if let Some(old) = self.workloads.remove(uid) {
             self.revisions.changed(&old.namespace);
-            self.surges.deployments.remove(uid);
             self.min_ready.remove(uid);
             self.pods_by_owner.delete_workload(&old);
             self.scaled_up.remove(&old.namespace, &old.uid);
@@ -536,10 +534,6 @@ impl Cluster {
     /// Returns the ReplicaSets of a Deployment by its uid.
     pub fn replica_sets_of<'a>(&'a self, owner: &str) -> impl Iterator<Item = &'a Arc<Workload>> {
         self.pods_by_owner.replica_sets_of(owner).filter_map(|uid| self.workload(uid))
-    }
-    /// Returns the Deployments to which drainplan has added a replica, in order.
-    pub fn deployments_with_extra_replica(&self) -> impl Iterator<Item = &Arc<Workload>> {
-        self.surges.deployments.iter().filter_map(|uid| self.workload(uid))
     }
     /// Returns the pods that drainplan has asked their ReplicaSets to delete first, in order.
     pub fn pods_deleted_first(&self) -> impl Iterator<Item = &Arc<Pod>> {

@@ -2,27 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use super::{Pod, PodKey, Text, Workload};
+use super::{Pod, PodKey};
 
-/// The objects with the marks of a move.
+/// The pods with the marks of a move.
 #[derive(Debug, Default, Clone)]
 pub(super) struct SurgeIndex {
-    /// The uids of those with an extra replica.
-    pub(super) deployments: BTreeSet<Text>,
     /// Those that have left their ReplicaSet, or are to be deleted first.
     pub(super) pods: BTreeSet<PodKey>,
 }
 
 impl SurgeIndex {
-    /// Takes in the new state of a workload.
-    pub(super) fn update_workload(&mut self, workload: &Workload) {
-        if workload.surge.extra_replica {
-            self.deployments.insert(workload.uid.clone());
-        } else if !self.deployments.is_empty() {
-            self.deployments.remove(&workload.uid);
-        }
-    }
-
     /// Takes in the new state of a pod.
     pub(super) fn update_pod(&mut self, pod: &Pod) {
         if pod.moving.is_some() || pod.is_deleted_first() {

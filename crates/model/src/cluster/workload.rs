@@ -43,10 +43,10 @@ pub struct Surge {
 }
 
 impl Workload {
-    /// Returns `spec.replicas` without the replica that drainplan has added for a while.
+    /// Returns `spec.replicas`.
     #[must_use]
     pub fn lasting_replicas(&self) -> i32 {
-        self.replicas - i32::from(self.surge.extra_replica)
+        self.replicas
     }
 }
 

@@ -18,7 +18,7 @@ use super::evictions::pending_taint::{self, Taints};
 use super::evictions::{choose, deadlock, webhooks};
 use super::lifecycle::{drift, holders, release, results};
 use super::maintenance_steps::records;
-use super::moves::surge::{self, old_replicas};
+use super::moves::surge;
 use super::order::turns;
 use super::pods::{deletions, moved_owners};
 use super::report::{counts, status, urgency};
@@ -54,7 +54,6 @@ pub fn decide(
 
     // Advance the record on each Node.
     let records = records::follow_all(&mut ctx);
-    cleanup.extend(old_replicas::take_back(&ctx));
 
     // Advance each plan: its nodes in progress, and then those that may start.
     let mut drafts = advance_plans(&mut ctx, &known);

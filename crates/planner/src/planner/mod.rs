@@ -48,7 +48,7 @@ pub use maintenance_steps::accept::Acceptance;
 pub(crate) use messages::of_wait as message_of_wait;
 pub use messages::pod_message;
 pub use messages::remedies;
-pub use messages::{NO_REMOVAL_IN_SERVICE, cause_of_end};
+pub use messages::{NO_REMOVAL_IN_SERVICE, cause_of_end, extra_replica};
 pub(crate) use messages::{budget_blocks, led_by};
 pub use moves::surge::{Moves, decide as decide_moves, preview as preview_moves};
 pub use needs::claimant::Claimant;

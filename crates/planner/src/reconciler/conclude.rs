@@ -79,9 +79,6 @@ impl Reconciler {
                 let plan = patch.plan.and_then(|uid| self.plans.by_uid(&uid).cloned());
                 return Some(EventBatch { plan, events: patch.events });
             }
-            Outcome::ReplicaTakenBack { deployment, result } => {
-                self.end_task(Task::Surge(deployment.uid.clone()), result, now)?;
-            }
             Outcome::Probe { probe, at, verdict } => {
                 let verdict = self.end_task(Task::Probe(Arc::clone(&probe)), verdict, now)?;
                 self.memory.probes.record(probe, verdict, at, now.wall);

@@ -9,7 +9,7 @@ use kube::core::Status;
 
 use super::plans::ObservedPlan;
 use crate::api::{DrainPlan, Reason};
-use crate::cluster::{Scale, Text, WireObject, Workload};
+use crate::cluster::{Scale, Text, WireObject};
 use crate::explain::reason_of_answer;
 use crate::memory::{CheckAnswer, CheckQuery, JobView, Permission, Right, UnreportedEviction};
 use crate::planner::{Evict, NodeChange, PlanEvent, PodDeletion, PodPatch};
@@ -51,8 +51,6 @@ pub enum Outcome {
     Deletion { deletion: Box<PodDeletion>, result: Result<(), Failure> },
     /// A pod was patched for its move, or not.
     PodPatched { patch: Box<PodPatch>, result: Result<(), Failure> },
-    /// The replica of an earlier release was taken back from a Deployment, or not.
-    ReplicaTakenBack { deployment: Arc<Workload>, result: Result<(), Failure> },
     /// A probe that was decided at `at` has an answer, unless it was not sent.
     Probe { probe: Arc<CheckQuery>, at: Timestamp, verdict: Result<CheckAnswer, Failure> },
     /// A step with the Job of this name was taken, or not.

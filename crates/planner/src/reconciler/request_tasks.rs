@@ -35,7 +35,6 @@ pub fn task_of(
         // Each pod is deleted once, unless that has no effect.
         Request::Delete(deletion) => (Task::Delete(deletion.uid.clone()), Some(deletion.uid.clone())),
         Request::PatchPod(patch) => (Task::Surge(patch.uid.clone()), Some(patch.step.name().into())),
-        Request::TakeBackReplica(of) => (Task::Surge(of.uid.clone()), Some(of.replicas.to_string().into())),
         Request::Probe { probe, .. } => (Task::Probe(Arc::clone(probe)), None),
         Request::Job(request) => (Task::Job(request.job.name.clone()), None),
         Request::WriteStatus(_)

@@ -38,7 +38,7 @@ pub enum CallKind {
     Scale,
     /// A check of a permission.
     Permission,
-    /// A step of a move with an extra replica.
+    /// A step of a move.
     Surge,
     /// The deletion of a pod.
     Delete,
@@ -107,7 +107,7 @@ impl Call {
             Request::ListPlans => CallKind::Plans,
             Request::ReadScale { .. } => CallKind::Scale,
             Request::CheckPermission { .. } => CallKind::Permission,
-            Request::PatchPod(_) | Request::TakeBackReplica(_) => CallKind::Surge,
+            Request::PatchPod(_) => CallKind::Surge,
             Request::Probe { .. } => CallKind::Probe,
             Request::Job(_) => CallKind::Job,
             Request::Delete(_) => CallKind::Delete,

@@ -142,7 +142,6 @@ fn serve(world: &mut WorldState, id: u64) -> Response {
         Request::CheckPermission { .. } => Response::Permission(world.permission.clone()),
         Request::Delete(deletion) => delete(world, process, &deletion),
         Request::PatchPod(patch) => surges::carry_out(world, process, patch),
-        Request::TakeBackReplica(deployment) => surges::take_back(world, &deployment),
         Request::Evict(eviction) if stage == 0 => Response::Pod(server::look(&world.store, &eviction.pod)),
         Request::Evict(eviction) => evict(world, process, eviction, sent),
         #[cfg(any(test, feature = "faults"))]
@@ -306,9 +305,6 @@ fn finish_call(world: &mut WorldState, call: Call, response: Response) {
         }
         (Request::Delete(deletion), Response::Deleted) => Outcome::Deletion { deletion, result: Ok(()) },
         (Request::PatchPod(patch), Response::Surged) => Outcome::PodPatched { patch, result: Ok(()) },
-        (Request::TakeBackReplica(deployment), Response::Surged) => {
-            Outcome::ReplicaTakenBack { deployment, result: Ok(()) }
-        }
         (Request::ReadScale { owner, .. }, Response::Scale(scale)) => {
             Outcome::Scale { owner: owner.uid, scale }
         }
@@ -350,9 +346,6 @@ fn fail_request(world: &mut WorldState, process: usize, life: u32, request: Requ
         }
         Request::Delete(deletion) => Outcome::Deletion { deletion, result: Err(failure) },
         Request::PatchPod(patch) => Outcome::PodPatched { patch, result: Err(failure) },
-        Request::TakeBackReplica(deployment) => {
-            Outcome::ReplicaTakenBack { deployment, result: Err(failure) }
-        }
         Request::ReadScale { owner, .. } => {
             Outcome::Scale { owner: owner.uid, scale: Scale::Unreadable(failure.message.into()) }
         }
@@ -428,7 +421,6 @@ fn target(request: &Request) -> Option<String> {
         Request::ListPods { node, .. } => format!("pods of {node}"),
         Request::Delete(deletion) => format!("deletion of {}", deletion.uid),
         Request::PatchPod(patch) => format!("{} {}", patch.uid, patch.step.name()),
-        Request::TakeBackReplica(deployment) => deployment.uid.to_string(),
         Request::ListPlans
         | Request::ReadScale { .. }
         | Request::CheckPermission { .. }

@@ -1,11 +1,9 @@
-//! The requests by which pods move: the patches of pods, and the end of a replica that an earlier release has added.
+//! The patches by which pods move.
 
 use super::call::Response;
 use super::server::refused;
 use super::state::WorldState;
 use super::trace::TraceEvent;
-use super::workloads::set_scale;
-use crate::cluster::Workload;
 use crate::memory::Permission;
 use crate::planner::PodPatch;
 
@@ -25,18 +23,6 @@ pub(super) fn patch_pod(world: &mut WorldState, process: Option<usize>, patch: B
     world.store.put_pod(patched);
     world.record(TraceEvent::PodPatched { process, patch });
     true
-}
-
-pub(super) fn take_back(world: &mut WorldState, seen: &Workload) -> Response {
-    if world.store.cluster().workload(&seen.uid).is_none_or(|present| present.replicas != seen.replicas) {
-        return has_changed();
-    }
-    let owner = world.owners.iter().find(|(_, owner)| owner.deployment.as_ref() == Some(&seen.uid));
-    match owner.map(|(key, _)| key.clone()) {
-        Some(key) => set_scale(world, &key, seen.replicas - 1),
-        None => return has_changed(),
-    }
-    Response::Surged
 }
 
 fn has_changed() -> Response {

@@ -140,6 +140,7 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
 }
 
 /// Sets a workload's scale.
+#[cfg(any(test, feature = "faults"))]
 pub(super) fn set_scale(world: &mut WorldState, workload: &str, replicas: i32) {
     let Some(owner) = world.owners.get_mut(workload) else { return };
     owner.setup.replicas = replicas;

@@ -8,13 +8,13 @@ use serde::Serialize;
 
 use super::repairs::Diagnosis;
 use crate::api::{
-    Command, Finding, Loss, Outlook, PodAction, PodPolicy, PodRule, Reason, RemedyKind, Unbudgeted,
+    Command, Finding, Loss, Message, Outlook, PodAction, PodPolicy, PodRule, Reason, RemedyKind, Unbudgeted,
 };
 use crate::budget;
 use crate::cluster::{Cluster, ObjectKind, Pdb, Pod, PodKey};
 use crate::explain::{Clock, Explainer, Thresholds, Wait};
 use crate::memory::Memory;
-use crate::planner::{MoveStep, cause_of_end, decide_moves};
+use crate::planner::{MoveStep, cause_of_end, decide_moves, extra_replica};
 
 /// How many Ready and unready pods of a budget are judged. The others wait for the same reason.
 const MAX_JUDGED: usize = 3;
@@ -62,6 +62,8 @@ pub struct Present {
     pub other_waits: BTreeMap<&'static str, usize>,
     /// A sentence for each pod whose move should have ended.
     pub overdue_moves: Vec<String>,
+    /// A message for each Deployment to which an earlier release has added a replica.
+    pub extra_replicas: Vec<Message>,
 }
 
 impl Present {
@@ -92,6 +94,9 @@ impl Present {
                 ));
             }
         }
+        let mut scaled: Vec<_> = cluster.workloads().filter(|of| of.surge.extra_replica).collect();
+        scaled.sort_by_key(|of| (&of.namespace, &of.name));
+        present.extra_replicas.extend(scaled.into_iter().map(|of| extra_replica(of)));
         // The pods that only wait for their turn block nothing.
         let policy = PodPolicy { unbudgeted: Some(Unbudgeted::AllAtOnce), ..PodPolicy::default() };
         let waits = cluster

@@ -9,7 +9,7 @@ use super::pre_stop::Unpaused;
 use super::present_blockers::{Present, Statement};
 use super::repairs::{Diagnosis, Note};
 pub use crate::api::words::count;
-use crate::api::{ClusterFlags, Remedy, kubectl_object, shell_word, visible_line};
+use crate::api::{ClusterFlags, Message, Remedy, kubectl_object, shell_word, visible_line};
 use crate::cli::args::{Doctor, Format, Global};
 use crate::cli::read::accepted::Accepted;
 use crate::cli::terminal::layout::Layout;
@@ -38,6 +38,9 @@ pub struct DoctorReport {
     /// The pods that have left their ReplicaSet, and that no helper has handed back.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     overdue_moves: Vec<String>,
+    /// The replicas that an earlier release has added. They block nothing.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    extra_replicas: Vec<Message>,
     /// How many pods wait for something else than a budget, by reason.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     other_waits: BTreeMap<&'static str, usize>,
@@ -146,6 +149,7 @@ impl DoctorReport {
             *self.other_waits.entry(reason).or_default() += pods;
         }
         self.overdue_moves.extend(present.overdue_moves);
+        self.extra_replicas.extend(present.extra_replicas);
         self.remarks.extend(remarks);
     }
 
@@ -213,6 +217,7 @@ impl DoctorReport {
             self.mistakes(width),
             statements(&self.not_checked, "NOT CHECKED", MAX_UNCHECKED, width, &self.cluster_flags),
             self.moves(width),
+            self.extra_replicas(width),
             self.not_read(width),
             self.remarks(width) + &self.limits(width) + &self.summary(width),
         ];
@@ -230,6 +235,16 @@ impl DoctorReport {
             .chain(["This command hands such pods back as soon as it starts:"]);
         let texts: String = texts.map(|text| table::paragraph(&visible_line(text), width)).collect();
         format!("{texts}  kubectl drainplan unblock{}\n", self.cluster_flags)
+    }
+
+    fn extra_replicas(&self, width: usize) -> String {
+        let flags = ClusterFlags { kubectl: self.cluster_flags.clone(), ..ClusterFlags::default() };
+        let note = |message: &Message| {
+            let text = format!("Note: {}. Take it back with this command:", message.cause(usize::MAX));
+            let command = message.remedies.iter().find_map(|remedy| remedy.command.as_ref()?.line(&flags));
+            table::paragraph(&text, width) + &command.map_or_default(|line| format!("  {line}\n"))
+        };
+        self.extra_replicas.iter().map(note).collect()
     }
 
     fn mistakes(&self, width: usize) -> String {

@@ -157,7 +157,7 @@ impl WireWorkload {
             ordinals: Ordinals { start: spec.ordinals.start, parallel: spec.pod_management == "Parallel" },
             surge: Surge {
                 max: if is_deployment { spec.strategy.max_surge(replicas) } else { 0 },
-                // A move begins with at least one replica, so the last one is never ours to take back.
+                // A move begins with at least one replica, so the last one is never an extra one.
                 extra_replica: replicas > 1 && scaled_by.iter().any(|by| by == names::SURGE_FIELD_MANAGER),
                 unowned: is_deployment && scaled_by.is_empty(),
             },

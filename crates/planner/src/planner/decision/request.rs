@@ -9,7 +9,7 @@ use kube::core::ObjectMeta;
 use super::event::PlanEvent;
 use super::pod_patch::PodPatch;
 use crate::api::{DrainPlan, DrainPlanStatus, JobStatus};
-use crate::cluster::{BudgetKey, OwnerRef, PodKey, Text, Workload};
+use crate::cluster::{BudgetKey, OwnerRef, PodKey, Text};
 use crate::memory::{CheckQuery, InFlight, Right, UnreportedEviction};
 use crate::planner::stored::marks::Mark;
 
@@ -30,8 +30,6 @@ pub enum Request {
     Evict(Evict),
     /// Take a step of the move of a pod.
     PatchPod(Box<PodPatch>),
-    /// Take back the replica that an earlier release has added to a Deployment, unless somebody has changed its scale.
-    TakeBackReplica(Arc<Workload>),
     /// Delete a pod, whatever its budgets say.
     Delete(Box<PodDeletion>),
     /// List the pods of a node that looks empty. `since` is the node's start.

@@ -11,7 +11,7 @@ use crate::planner::decision::request::Request;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::maintenance::marks::holds_plans;
 use crate::planner::maintenance_steps::claim_end::EndedNode;
-use crate::planner::moves::surge::{old_replicas, plans};
+use crate::planner::moves::surge::plans;
 use crate::planner::stored::{jobs, marks};
 
 /// Returns the patches that end the claims on the nodes that the plan no longer works on.
@@ -51,8 +51,7 @@ pub fn add_finalizer(draft: &PlanDraft<'_>) -> Option<Request> {
     lacks_one.then(|| Request::AddFinalizer(Box::new(draft.plan.metadata.clone())))
 }
 
-/// Removes the finalizer of a plan that is over, holds no node, has no Job left, and has taken back all extra replicas and the marks
-/// of its canaries.
+/// Removes the finalizer of a plan that is over, holds no node, has no Job left, and has taken back the marks of its canaries.
 pub fn remove_finalizer(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Request> {
     let is_marked = |name: &Text| {
         let node = ctx.cluster.node(name).filter(|node| marks::ours(node).next().is_some());
@@ -66,11 +65,6 @@ pub fn remove_finalizer(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Requ
         ctx.found.claimed.get(draft.uid()).into_iter().flatten().any(|node| !ctx.is_left_to_its_request(node))
             || draft.written.nodes.keys().any(|node| awaits_maintenance(draft, node))
             || plans::is_unfinished(draft, ctx)
-            || draft
-                .written
-                .surges
-                .iter()
-                .any(|surge| old_replicas::with_replica(ctx.cluster, surge).is_some())
             || !draft.written.jobs.is_empty()
             || draft.written.nodes.iter().any(|(name, state)| state.canary.is_some() && is_marked(name))
     };

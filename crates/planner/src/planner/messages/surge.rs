@@ -1,7 +1,8 @@
 //! Sentences about pods whose replacement starts first.
 
 use crate::api::words::list;
-use crate::api::{Message, compose};
+use crate::api::{Command, Message, Remedy, compose};
+use crate::cluster::Workload;
 use crate::explain::PodLoss;
 use crate::memory::Setback;
 use crate::planner::decision::pod_patch::MoveEnd;
@@ -79,4 +80,17 @@ pub fn no_room(pod: &str, why: &str) -> String {
         "the scheduler finds no node for the new pod {pod} (“{}”)",
         why.split(" preemption: ").next().unwrap_or(why)
     )
+}
+
+/// An earlier release has left a replica. The command fails if the scale has changed, because a plan that has ended keeps its warnings.
+#[must_use]
+pub fn extra_replica(deployment: &Workload) -> Message {
+    let Workload { namespace, name, replicas, .. } = deployment;
+    let flags = [format!("--current-replicas={replicas}"), format!("--replicas={}", replicas - 1)];
+    let command =
+        Command::on_object("scale", "deployment", namespace, name).and(flags.iter().map(String::as_str));
+    Message::from(format!(
+        "an earlier release of drainplan has added a replica to Deployment {namespace}/{name}, and that replica stays"
+    ))
+    .with(Remedy::run("take the replica back", command))
 }

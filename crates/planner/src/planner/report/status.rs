@@ -172,7 +172,6 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         job_attempts: draft.state.job_attempts,
         yielded: draft.state.yielded.clone(),
         unanswered: draft.state.unanswered.clone(),
-        surges: if draft.state.finished.is_none() { draft.state.surges.clone() } else { Vec::new() },
         expected_end: expected.and_then(|course| course.ends_at).map(as_stored),
         node_counts: Some(counts::nodes(draft)),
         budgets: counts::budgets(draft, ctx, &nodes),
@@ -291,6 +290,7 @@ fn of_present(draft: &PlanDraft<'_>, ctx: &Context<'_>, rest: DrainPlanStatus) -
         new_nodes: draft.state.new_nodes.clone(),
         checks: check_results(draft),
         moved: moved_owners::sorted(&draft.state.moved),
+        surges: draft.state.surges.clone(),
         next_window: next_window(draft),
         needs: needs(draft),
         ..rest

@@ -10,18 +10,17 @@ use crate::planner::health::new_nodes;
 use crate::planner::lifecycle::{canary_watch, no_work, release, restore, results};
 use crate::planner::maintenance_steps::late_failures;
 use crate::planner::messages;
-use crate::planner::moves::surge::old_replicas;
 use crate::planner::moves::{operators, owners};
 use crate::planner::node_step::transition::{self, Next};
 use crate::planner::node_step::{job_requests, jobs};
 use crate::planner::pods::moved_owners;
 use crate::planner::stored::plan_state::{KnownPlan, NodeState, PlanState};
-use crate::planner::warnings::{selected_nodes, versions};
+use crate::planner::warnings::{extra_replicas, selected_nodes, versions};
 
 /// Advances one plan.
 pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a> {
     let mut draft = PlanDraft::of(known);
-    draft.state.surges.retain(|surge| old_replicas::with_replica(ctx.cluster, surge).is_some());
+    draft.state.surges.retain(|surge| extra_replicas::with_replica(ctx.cluster, surge).is_some());
     jobs::observe(&known.plan.spec, ctx, &mut draft.state);
     if known.is_being_deleted() {
         in_progress::step_nodes(&mut draft, ctx);
@@ -164,6 +163,7 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             last: old.last,
             missing: old.missing,
             moved: old.moved,
+            surges: old.surges,
             job_attempts: old.job_attempts,
             maintained: old.maintained,
             worse_nodes: old.worse_nodes,

@@ -11,7 +11,7 @@ use crate::planner::messages;
 use crate::planner::moves::owners;
 use crate::planner::stored::plan_state::{KnownPlan, PlanState};
 use crate::planner::warnings::{
-    costs, karpenter, selected_nodes, spec, unhealthy, versions, workloads_not_back,
+    costs, extra_replicas, karpenter, selected_nodes, spec, unhealthy, versions, workloads_not_back,
 };
 
 /// Derives the warnings that end together with their cause.
@@ -24,6 +24,7 @@ pub fn about_the_present(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         problems.extend(karpenter::problem(draft, ctx));
     }
     problems.extend(kured::left_cordons(draft, ctx));
+    problems.extend(extra_replicas::problems(&draft.state.surges, ctx.cluster));
     if ctx.mode.mentions_spec {
         problems.extend(spec::of_plan(draft, ctx));
         about_order(draft.known, ctx, &mut draft.state);

@@ -74,7 +74,7 @@ pub struct PlanState {
     pub yielded: Vec<YieldedNode>,
     /// Nodes that were uncordoned because an operator did not move its pod.
     pub unanswered: Vec<UnansweredNode>,
-    /// Deployments that run an extra replica until a pod has moved, or that were tried in vain.
+    /// Deployments that still have a replica that an earlier release has added.
     pub surges: Vec<SurgedDeployment>,
     /// Owners whose pods the plan moves, by uid, until their replacements are Ready.
     pub moved: BTreeMap<Text, Arc<MovedOwner>>,

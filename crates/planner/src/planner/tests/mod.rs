@@ -269,7 +269,6 @@ impl World {
                 Request::Probe { probe, at } => self.probe(probe, at),
                 Request::Job(request) => self.step_job(&request),
                 Request::PatchPod(patch) => self.patch_pod(&patch),
-                Request::TakeBackReplica(of) => self.scale(&of.name, of.replicas - 1),
                 Request::ListPods { node, since } => {
                     self.catch_up();
                     self.memory.evictions.check_empty(node.clone(), since);

@@ -85,12 +85,11 @@ impl World {
         pods
     }
 
-    /// Steps until a pod is patched or evicted, or a scale is changed.
+    /// Steps until a pod is patched or evicted.
     pub(super) fn next_moves(&mut self) -> Vec<String> {
         let describe = |request: &Request| match request {
             Request::PatchPod(patch) => Some(format!("{} {}", patch.step.name(), patch.pod.name)),
             Request::Evict(evict) => Some(format!("evicted {}", evict.pod.name)),
-            Request::TakeBackReplica(of) => Some(format!("scaled {}", of.name)),
             _ => None,
         };
         let mut steps = (0..8).map(|_| self.step().iter().filter_map(describe).collect::<Vec<_>>());
@@ -300,7 +299,7 @@ fn a_preflight_looks_for_room_for_the_replacement() {
 }
 
 #[test]
-fn the_replica_of_an_earlier_release_is_taken_back() {
+fn a_warning_names_the_replica_of_an_earlier_release_until_it_is_taken_back() {
     for has_manager in [true, false] {
         let mut world = world();
         world.edit_plan("p", |plan| plan.spec.suspend = true);
@@ -315,15 +314,19 @@ fn the_replica_of_an_earlier_release_is_taken_back() {
             "replicas": 1, "since": "2027-01-15T07:00:00Z", "scaled": true});
         let listed: SurgedDeployment = serde_json::from_value(listed).unwrap();
         world.edit_plan("p", |plan| plan.status.as_mut().unwrap().surges = vec![listed]);
-        assert!(world.next_moves().contains(&"scaled queue".to_owned()));
-        world.sync("queue", false);
         world.run(None);
-        assert_eq!(
-            (world.pod_names(), world.cluster.pods_deleted_first().count()),
-            (vec!["queue-0".to_owned()], 0)
-        );
-        // From now on one more replica is somebody else's.
-        world.scale("queue", 2);
-        assert_eq!(world.next_moves(), NOTHING);
+        assert_eq!((world.pod_names().len(), world.cluster.pods_deleted_first().count()), (2, 0));
+        assert_eq!(world.warned(), ["ExtraReplica"]);
+        let warning = &world.status("p").warnings[0].message;
+        let command = "kubectl scale deployment/queue -n shop --current-replicas=2 --replicas=1";
+        assert!(warning.contains("Deployment shop/queue") && warning.contains(command), "{warning}");
+
+        // After that command, one more replica is somebody else's.
+        for replicas in [1, 2] {
+            world.scale("queue", replicas);
+            world.sync("queue", true);
+            world.run(None);
+            assert_eq!((world.warned(), world.status("p").surges.len()), (vec![], 0));
+        }
     }
 }

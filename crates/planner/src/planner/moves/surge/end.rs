@@ -55,7 +55,6 @@ pub fn moves(scene: &Scene<'_, '_>, wanted: &[Wanted<'_, '_>], report: &mut Repo
     for pod in cluster.pods_deleted_first().filter(is_meant) {
         let is_awaited = Owners::of(cluster, pod).is_some_and(|Owners { set, deployment }| {
             cluster.has_surplus(set)
-                || deployment.surge.extra_replica
                 || set.replicas > deployment.replicas
                 || patches.iter().any(|patch: &PodPatch| patch.place.0 == deployment.uid)
         });

@@ -12,13 +12,11 @@
 //! | `wanted.rs` | which of their pods need a move |
 //! | `begin.rs` `end.rs` | which moves begin and end now |
 //! | `plans.rs` | what a plan adds |
-//! | `old_replicas.rs` | the replicas that earlier releases have added |
 
 mod begin;
 mod end;
 mod karpenter;
 mod nodes;
-pub mod old_replicas;
 pub mod plans;
 mod scene;
 mod wanted;
