@@ -28,7 +28,8 @@ readOnly: false
 maxCordonedNodes: ""
 
 # The namespaces in which the controller starts replacements first during the drains of other programs, as `kubectl drainplan unblock` does.
-# Write a label selector such as "team=shop", or "*" for all namespaces. This also switches on components.surge and components.karpenter.
+# Write a label selector such as "team=shop", or "*" for all namespaces. This also switches on components.karpenter, and lets the
+# controller change the owners of pods in these namespaces. A plan with pods.surge needs components.surge for the other namespaces.
 # See docs/guides/stuck-upgrade.md. Default: no namespace.
 unblockNamespaces: ""
 
@@ -151,7 +152,7 @@ monitoring:
 # Optional components. Each component needs more RBAC rights. See docs/reference/security.md#optional-components.
 components:
   # Lets a plan start the replacement of a blocked pod before its eviction (spec.pods.surge). The controller may then change the owner of
-  # a pod. See docs/reference/moves.md.
+  # a pod in any namespace. See docs/reference/moves.md.
   surge: false
   # Lets a plan delete the pods that are still on a node at its deadline (spec.onNodeTimeout: DeletePods).
   deletePods: false

@@ -33,7 +33,7 @@ pub async fn install(env: &CaseEnv, component: &str) -> Result<()> {
     env.installation.add_component(component).await
 }
 
-fn with_surge(nodes: &[String], timeout: &str) -> Value {
+pub fn with_surge(nodes: &[String], timeout: &str) -> Value {
     let mut spec = over(nodes, timeout, "Uncordon");
     spec["pods"] = json!({"surge": "WhenBlocked"});
     spec
@@ -236,7 +236,7 @@ async fn leaves_the_node_alone_without_room_for_a_new_pod(env: CaseEnv) -> Resul
 }
 
 /// Returns a client with the controller's permissions.
-async fn as_controller(env: &CaseEnv) -> Result<Client> {
+pub async fn as_controller(env: &CaseEnv) -> Result<Client> {
     let path = env.installation.kubeconfig_of("drainplan-system", "drainplan-controller").await?;
     let options = KubeConfigOptions::default();
     let config = Config::from_custom_kubeconfig(Kubeconfig::read_from(path)?, &options).await?;
@@ -304,7 +304,7 @@ async fn only_moves(env: &CaseEnv) -> Result<()> {
     Ok(())
 }
 
-fn denied<T>(result: Result<T, kube::Error>, says: &str) -> Result<()> {
+pub fn denied<T>(result: Result<T, kube::Error>, says: &str) -> Result<()> {
     match result {
         Err(kube::Error::Api(status)) if status.message.contains(says) => Ok(()),
         Err(error) => bail!("refused otherwise: {error}"),

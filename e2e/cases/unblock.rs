@@ -3,21 +3,22 @@
 use std::process::{Child, Command};
 
 use anyhow::{Context as _, Result, ensure};
-use harness::{CaseEnv, Recorder, Template, in_effect, is_ready, node_of, uid};
+use drainplan::api::{PlanPhase, names};
+use harness::{CaseEnv, Recorder, Template, command, in_effect, in_repository, is_ready, node_of, uid};
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::events::v1::Event;
 use kube::api::{DeleteParams, Patch, PatchParams};
 use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
-use super::case::{Case, own, shared};
+use super::case::{Case, own, shared, slow};
 use super::drain_command::{ended, start, text};
 use super::metrics::value;
 use super::new_plans::answers;
 use super::support::TIMEOUT;
 use super::surge::{
-    deployments, ensure_always_ready, ensure_only_pods_are_written, event, fix_scale, gated, install,
-    is_moving, moves, open_gates, settled,
+    as_controller, denied, deployments, ensure_always_ready, ensure_only_pods_are_written, event, fix_scale,
+    gated, install, is_moving, moves, open_gates, settled, with_surge,
 };
 
 pub fn cases() -> Vec<Case> {
@@ -26,6 +27,7 @@ pub fn cases() -> Vec<Case> {
         own!(561, hands_pods_back_when_a_move_has_lost_its_purpose),
         own!(562, leaves_serving_pods_when_it_is_killed),
         own!(563, the_controller_helps_in_the_selected_namespaces),
+        slow!(564, the_chart_limits_the_controller_to_the_selected_namespaces),
     ]
 }
 
@@ -260,4 +262,74 @@ async fn the_controller_helps_in_the_selected_namespaces(env: CaseEnv) -> Result
     ensure_always_ready(&watched, "cart", 1)?;
     ensure!(!other.all_ready("db", 1).await?.iter().any(is_moving), "a pod of another namespace moves");
     ensure_only_pods_are_written(&env)
+}
+
+/// With a selector in `unblockNamespaces`, the API server lets the controller change only the pods of these namespaces, unless plans need
+/// `components.surge`. A move still ends in a namespace that has lost its label. `HELM` names a ready Helm.
+async fn the_chart_limits_the_controller_to_the_selected_namespaces(env: CaseEnv) -> Result<()> {
+    const REFUSAL: &str = "set components.surge=true";
+    let testbed = &env.installation.testbed;
+    let [a] = env.nodes(["a"], 110).await?;
+    blocked(&env, "cart").await?;
+    let pod = settled(&env, "cart", 1).await?.pop().context("no pod")?.name_any();
+    env.nodes(["spare"], 110).await?;
+    testbed.kubectl(&["label", "namespace", &env.name, "team=shop", "example.com/tier=1"]).await?;
+
+    let pods: Api<Pod> = Api::namespaced(as_controller(&env).await?, &env.name);
+    let cost = json!({"metadata": {"annotations": {names::DELETION_COST: names::DELETED_FIRST.to_string()}}});
+    for (selector, has_surge, is_allowed) in [
+        ("team=mail", false, false),
+        ("team=mail", true, true),
+        ("*", false, true),
+        ("team == shop", false, true),
+        ("team!=shop", false, false),
+        ("team in (mail, shop),example.com/tier, !legacy,zone!=a,zone notin (a,b)", false, true),
+        ("team notin (mail,shop)", false, false),
+        ("team,!example.com/tier", false, false),
+        ("team=shop,legacy", false, false),
+        ("zone=", false, false),
+    ] {
+        apply_components(&env, selector, has_surge).await?;
+        let answer = pods.patch(&pod, &PatchParams::default().dry_run(), &Patch::Merge(&cost)).await;
+        let result = if is_allowed { answer.map(drop).map_err(Into::into) } else { denied(answer, REFUSAL) };
+        result.with_context(|| format!("unblockNamespaces: {selector}, components.surge: {has_surge}"))?;
+    }
+
+    apply_components(&env, "team=shop", false).await?;
+    env.installation.kill_controller().await?;
+    let controller = env.installation.controller.with(&["--unblock-namespaces", "team=shop"])?;
+    controller.start().await?;
+    env.set_cordon(&a, true).await?;
+    moves(&env, "cart").await?;
+    testbed.kubectl(&["label", "namespace", &env.name, "team-"]).await?;
+    in_effect::rules(env.client()).await?;
+    env.set_cordon(&a, false).await?;
+    ensure!(settled(&env, "cart", 1).await?.iter().all(|left| left.name_any() == pod), "pod {pod} is gone");
+
+    let plan = env.plan("plan", with_surge(std::slice::from_ref(&a), "15m")).await?;
+    plan.shows_waiting("the refusal", TIMEOUT, |_, pod| pod.message.contains(REFUSAL)).await?;
+    apply_components(&env, "team=shop", true).await?;
+    // A new spec ends the pause after a failed attempt.
+    plan.change(json!({"timeouts": {"node": "20m"}})).await?;
+    open_gates(&env, "cart", 2).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}
+
+/// Applies the roles and the policies that the chart renders for `unblockNamespaces` and `components.surge`.
+async fn apply_components(env: &CaseEnv, selector: &str, has_surge: bool) -> Result<()> {
+    let mut helm = if let Some(program) = std::env::var_os("HELM") {
+        Command::new(program)
+    } else {
+        let mut tool = Command::new(in_repository("hack/tool"));
+        tool.arg("helm");
+        tool
+    };
+    helm.args(["template", "drainplan", "--kube-version=1.30.0"]).arg(in_repository("charts/drainplan"));
+    helm.args(["--namespace=drainplan-system", "--show-only=templates/options.yaml"]);
+    helm.arg(format!("--set-literal=unblockNamespaces={selector}"));
+    helm.arg(format!("--set=components.surge={has_surge}"));
+    let file = env.installation.testbed.dir().join("components.yaml");
+    std::fs::write(&file, command(helm).await?)?;
+    env.installation.testbed.kubectl(&["apply", "--server-side", "-f", &file.display().to_string()]).await?;
+    in_effect::rules(env.client()).await
 }

@@ -30,6 +30,11 @@
 {{- else if and (eq $object.kind "ValidatingAdmissionPolicy") (eq $object.metadata.name "drainplan-removal") }}
 {{- $condition := first $object.spec.matchConditions }}
 {{- $_ := set $condition "expression" (replace "'drainplan'" (squote $root.Release.Name) $condition.expression) }}
+{{- else if and (eq $object.kind "ValidatingAdmissionPolicy") (eq $object.metadata.name "drainplan-controller-pods") }}
+{{- /* A plan with pods.surge moves the pods of any namespace. */}}
+{{- if not (or $root.Values.components.surge (eq $root.Values.unblockNamespaces "*")) }}
+{{- $_ := set (first $object.spec.variables) "expression" (include "drainplan.selectsNamespace" $root.Values.unblockNamespaces) }}
+{{- end }}
 {{- else if has $object.kind (list "PodMonitor" "PrometheusRule") }}
 {{- $_ := merge $object.metadata.labels ($root.Values.monitoring.labels | default dict) }}
 {{- else if or (eq $object.kind "CustomResourceDefinition") (eq $object.metadata.name "drainplan-jobs") }}
@@ -61,6 +66,25 @@
 {{- $_ := mergeOverwrite $components (dict "surge" true "karpenter" true) }}
 {{- end }}
 {{- toYaml $components }}
+{{- end }}
+
+{{- /* The CEL expression that tests the namespace of a request. Takes a label selector, as --unblock-namespaces does. */}}
+{{- define "drainplan.selectsNamespace" }}
+{{- $tests := list }}
+{{- /* A comma within parentheses separates values. */}}
+{{- range regexFindAll `([^,(]|\([^)]*\)?)+` (trim .) -1 }}
+{{- $key := regexFind `[-\w./]+` . }}
+{{- $label := printf "namespaceObject.metadata.?labels[?'%s']" $key }}
+{{- $test := print $label ".hasValue()" }}
+{{- if regexMatch `^ *[-\w./]+( *(!=|==?) *[-\w./]*| +(not)?in *\(( *[-\w./]* *,)* *[-\w./]* *\)) *$` . }}
+{{- $values := regexReplaceAll `^.*[=(]|[) ]` . "" | splitList "," | toJson }}
+{{- $test = printf "(%s && %s.value() in %s)" $test $label $values }}
+{{- else if not (regexMatch `^ *!? *[-\w./]+ *$` .) }}
+{{- fail (printf "unblockNamespaces: %q selects no labels; write for example team=shop, team!=shop, team in (shop,mail), team or !team" (trim .)) }}
+{{- end }}
+{{- $tests = append $tests (print (ternary "!" "" (regexMatch `!| notin *\(` .)) $test) }}
+{{- end }}
+{{- join " && " $tests }}
 {{- end }}
 
 {{- /* Sets the values in the ClusterRole of the controller, or of the authors of plans. Takes (list $ role). */}}

@@ -16,6 +16,8 @@ their order. They have the annotations too, for the tools that take a List apart
 {{- $object := fromYaml . }}
 {{- if eq (dig "metadata" "name" "" $object) "drainplan-hand-back" }}
 {{- if eq $object.kind "ValidatingAdmissionPolicy" }}
+{{- /* The Job ends the moves of all namespaces, also those of `kubectl drainplan unblock`. */}}
+{{- $_ := set (first $object.spec.variables) "expression" "true" }}
 {{- $onlyBack := dict "expression" "!variables.handsOver" "message" "the uninstall of drainplan may only hand a pod back to its ReplicaSet" }}
 {{- $_ := set $object.spec "validations" (append $object.spec.validations $onlyBack) }}
 {{- end }}

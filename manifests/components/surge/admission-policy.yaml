@@ -16,6 +16,9 @@ spec:
   - name: is-drainplan
     expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:drainplan-controller$')
   variables:
+  # Whether the controller may move the pods of this namespace. The chart puts the selector of unblockNamespaces into this first variable.
+  - name: isSelected
+    expression: "true"
   - name: before
     expression: oldObject.metadata.?annotations.orValue({})
   - name: after
@@ -60,6 +63,11 @@ spec:
       variables.before[?'controller.kubernetes.io/pod-deletion-cost'] == variables.after[?'controller.kubernetes.io/pod-deletion-cost']
       || [variables.before, variables.after].all(annotations,
         annotations[?'controller.kubernetes.io/pod-deletion-cost'].orValue('0') in ['0', '-2147483647'])
+  # A move may outlast the label of its namespace, so the controller may remove its traces everywhere.
+  - name: onlyUndoes
+    expression: >-
+      !variables.handsOver && variables.after[?'controller.kubernetes.io/pod-deletion-cost'].orValue('') in
+        ['', variables.before[?'controller.kubernetes.io/pod-deletion-cost'].orValue('')]
   # The component `jobs` withdraws a Job by a deadline on its pod, in the namespace where the controller may delete Jobs.
   - name: withdrawsJob
     expression: >-
@@ -79,6 +87,8 @@ spec:
         || key == 'controller.kubernetes.io/pod-deletion-cost'))
       && variables.keepsOwnCost
     message: drainplan may only hand a pod from its ReplicaSet to a Deployment and back, and give it the lowest deletion cost
+  - expression: variables.isSelected || variables.onlyUndoes
+    message: drainplan may only move pods in the namespaces of unblockNamespaces; for plans with pods.surge, set components.surge=true
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
