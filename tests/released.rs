@@ -111,6 +111,17 @@ fn stored_statuses_are_read_whole() {
 }
 
 #[test]
+fn stored_rules_are_read_whole() {
+    for release in releases() {
+        for plan in plans(&release.join("cluster.yaml")) {
+            let read: DrainPlan = serde_json::from_value(plan.clone()).unwrap();
+            let path = format!("{} {}: spec.pods", release.display(), plan["metadata"]["name"]);
+            assert_has(&json!(read.spec.pods), &plan["spec"]["pods"], &path);
+        }
+    }
+}
+
+#[test]
 fn the_agent_carries_out_the_order_of_a_released_controller() {
     let cluster = cluster_with(&folder("06d7518"), Some("ordered"));
     let [node, plan] = ["Node", "DrainPlan"].map(|kind| {
@@ -211,6 +222,16 @@ fn the_lab_answers_the_links_of_releases() {
     }
 }
 
+/// Compares and removes the keys that have another form in a record without a version.
+fn compare_first_format(read: &Value, stored: &mut Value, path: &str) {
+    let phase = stored.as_object_mut().unwrap().remove("state").unwrap();
+    assert_eq!((&read["watch"], read["begun"] == true), (&phase["Watched"], phase == "Begun"), "{path}");
+    if let Some(failure) = stored.get_mut("failure").and_then(Value::as_object_mut) {
+        let is_in_service = matches!(read["failure"]["state"].as_str(), Some("OnTrial" | "RolledBack"));
+        assert_eq!(failure.remove("retried").unwrap(), is_in_service, "{path}");
+    }
+}
+
 #[test]
 fn stored_records_are_read_whole() {
     let mut states = BTreeSet::new();
@@ -221,16 +242,8 @@ fn stored_records_are_read_whole() {
             let read = NodeRecord::parse(text).expect(&path);
             assert_eq!(NodeRecord::parse(&read.to_json()).unwrap(), read, "{path}");
             let (read, mut stored) = (json!(read), serde_json::from_str::<Value>(text).unwrap());
-            let phase = stored.as_object_mut().unwrap().remove("state").unwrap();
-            assert_eq!(
-                (&read["watch"], read["begun"] == true),
-                (&phase["Watched"], phase == "Begun"),
-                "{path}"
-            );
-            if let Some(failure) = stored.get_mut("failure").and_then(Value::as_object_mut) {
-                let is_in_service =
-                    matches!(read["failure"]["state"].as_str(), Some("OnTrial" | "RolledBack"));
-                assert_eq!(failure.remove("retried").unwrap(), is_in_service, "{path}");
+            if stored.get("version").is_none() {
+                compare_first_format(&read, &mut stored, &path);
             }
             assert_has(&read, &stored, &path);
             states.insert(read["state"].as_str().unwrap().to_owned());

@@ -7,10 +7,10 @@ use std::process::Command;
 use super::new_plans::answers;
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{
-    Columns, DrainPlan, DrainPlanStatus, NewNodes, NodePhase, NodeReason, NodeStage, PlanPhase,
-    ProblemReason, StallReason, WarningReason, names,
+    Columns, DrainPlan, DrainPlanStatus, NewNodes, NodePhase, NodeReason, NodeStage, NodeStatus, PlanPhase,
+    ProblemReason, Reason, StallReason, WarningReason, names,
 };
-use harness::{CaseEnv, Check, PlanRun, Recorder, command, is_ready, nodes, program};
+use harness::{CaseEnv, Check, PlanRun, Recorder, Request, command, is_ready, nodes, program};
 use jiff::SignedDuration;
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::{Node, Pod};
@@ -38,6 +38,7 @@ pub fn cases() -> Vec<Case> {
         own!(268, finishes_what_564cd01_stored),
         own!(269, finishes_what_4b8324a2_stored),
         own!(520, finishes_what_0ba36e99_stored),
+        own!(521, finishes_what_5b028c33_stored),
     ]
 }
 
@@ -108,23 +109,117 @@ async fn finishes_what_4b8324a2_stored(env: CaseEnv) -> Result<()> {
 /// The same for this release, with a roll of Karpenter's nodes, lost labels, nodes that have lost their records, watches of silent and of
 /// cordoned nodes, and the plan of the chart after a failure.
 async fn finishes_what_0ba36e99_stored(env: CaseEnv) -> Result<()> {
+    install_karpenter(&env).await?;
+    finish_with_jobs(&env, "0ba36e99", Box::pin(finish_plans_of_0ba36e99(&env))).await
+}
+
+/// The same for this release, with a pod that is handed to its Deployment. Two plans would lose data under that release: one has a rule with
+/// an order, and one is for Karpenter. Both wait until their rules allow these losses.
+async fn finishes_what_5b028c33_stored(env: CaseEnv) -> Result<()> {
+    install_karpenter(&env).await?;
+    let more = async {
+        let earlier = Box::pin(finish_plans_of_0ba36e99(&env));
+        tokio::try_join!(earlier, finish_host_path(&env), finish_scratch(&env)).map(drop)
+    };
+    finish_with_jobs(&env, "5b028c33", Box::pin(more)).await?;
+
+    // The stored move has ended by its eviction, and no other move has begun.
+    let patches = env.audit().requests(|request| {
+        request.is_from_controller()
+            && request.verb == "patch"
+            && request.name.starts_with("single-")
+            && request.resource == "pods"
+            && request.subresource.is_empty()
+    })?;
+    ensure!(patches.is_empty(), "{:#?}", patches.iter().map(Request::line).collect::<Vec<_>>());
+    Ok(())
+}
+
+async fn install_karpenter(env: &CaseEnv) -> Result<()> {
     let testbed = &env.installation.testbed;
     testbed.kubectl(&["apply", "-f", &folder("karpenter.yaml").display().to_string()]).await?;
     testbed.crds_established().await?;
-    env.installation.add_component("karpenter").await?;
-    let more = async {
-        tokio::try_join!(
-            Box::pin(finish_plans_of_4b8324a2(&env)),
-            finish_replacement(&env),
-            finish_labels(&env),
-            finish_lost_records(&env),
-            finish_silent(&env),
-            finish_cordoned(&env),
-            finish_chart_plan(&env)
-        )
-        .map(drop)
-    };
-    finish_with_jobs(&env, "0ba36e99", Box::pin(more)).await
+    env.installation.add_component("karpenter").await
+}
+
+/// Finishes the plans of that release that `finish_with_jobs` leaves. Later releases have them too.
+async fn finish_plans_of_0ba36e99(env: &CaseEnv) -> Result<()> {
+    tokio::try_join!(
+        Box::pin(finish_plans_of_4b8324a2(env)),
+        finish_replacement(env),
+        finish_labels(env),
+        finish_lost_records(env),
+        finish_silent(env),
+        finish_cordoned(env),
+        finish_chart_plan(env)
+    )
+    .map(drop)
+}
+
+/// Returns the reasons for which the pods of a node wait, in the order of their names.
+fn reasons<'s>(status: &'s DrainPlanStatus, node: &str) -> Vec<&'s str> {
+    let mut pods: Vec<_> = report(status, node).into_iter().flat_map(NodeStatus::waiting).collect();
+    pods.sort_by_key(|pod| &pod.pod);
+    pods.into_iter().map(|pod| pod.reason.as_str()).collect()
+}
+
+/// The pod with data in a hostPath volume stays when its turn has come, until its rule allows that loss.
+async fn finish_host_path(env: &CaseEnv) -> Result<()> {
+    let plan = PlanRun::watch(env.client(), "host-path").await?;
+    env.installation.testbed.kubectl(&["delete", "pod/backup", "--namespace=shop"]).await?;
+    plan.shows("that only the data keeps the node", TIMEOUT, |status| {
+        reasons(status, "host-path") == [Reason::LocalData.as_str()]
+    })
+    .await?;
+    let evictions = env.audit().evictions("shop")?;
+    ensure!(!evictions.iter().any(|request| request.name.starts_with("database-")), "{evictions:?}");
+
+    let selector = json!({"matchLabels": {"app": "database"}});
+    let rule = json!({"podSelector": selector, "action": "Evict", "order": 1, "allow": ["NodeData"]});
+    plan.change(json!({"pods": {"rules": [rule]}})).await?;
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(report(&status, "host-path")?.pods_evicted == 1, "plan host-path: {status:?}");
+    env.node_becomes("host-path", false, &[]).await
+}
+
+/// The node that was offered to Karpenter is held again. Both nodes go only when the rules allow the losses of both their pods.
+async fn finish_scratch(env: &CaseEnv) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    let plan = PlanRun::watch(env.client(), "scratch").await?;
+    let is_held = |node: &Node| node.annotations().contains_key(names::DO_NOT_DISRUPT);
+    env.node_until("scratch", "node scratch is held again", is_held).await?;
+    let nodes = Recorder::<Node>::start(Api::all(env.client()), None).await?;
+    let losses = [Reason::LocalData.as_str(), Reason::Unmanaged.as_str()];
+    plan.shows("both losses", TIMEOUT, |status| reasons(status, "scratch") == losses).await?;
+
+    let rule = |app: &str, loss: &str| json!({"podSelector": {"matchLabels": {"app": app}}, "allow": [loss]});
+    plan.change(json!({"pods": {"rules": [rule("cache", "EmptyDir")]}})).await?;
+    plan.shows("the other loss in a new status", TIMEOUT, |status| {
+        status.observed_generation == Some(2) && reasons(status, "scratch") == [Reason::Unmanaged.as_str()]
+    })
+    .await?;
+    let was_offered = nodes.with(|record| {
+        record
+            .events
+            .iter()
+            .any(|seen| seen.object.name_any().starts_with("scratch") && !is_held(&seen.object))
+    });
+    ensure!(!was_offered, "a node of plan scratch has lost its hold");
+
+    plan.change(json!({"pods": {"rules": [rule("cache", "EmptyDir"), rule("shell", "Unmanaged")]}})).await?;
+    for name in ["scratch", "scratch-2"] {
+        let is_offered = |node: &Node| nodes::cordoned(node) && !is_held(node);
+        env.node_until(name, &format!("node {name} is offered"), is_offered).await?;
+        testbed.kubectl(&["delete", "nodes,nodeclaims", name]).await?;
+        let on_node = format!("--field-selector=spec.nodeName={name}");
+        testbed.kubectl(&["delete", "pods", "--namespace=shop", &on_node, "--force"]).await?;
+    }
+    plan.shows("the end of its first run", TIMEOUT, |status| {
+        let last = status.last_run.as_ref();
+        last.is_some_and(|last| (last.run, last.phase, last.node_counts.done) == (1, PlanPhase::Completed, 2))
+    })
+    .await?;
+    plan.holds_nothing(TIMEOUT).await
 }
 
 /// The nodes keep their turns and their holds, and the last node waits until the new node has the pod that the old nodes had.
@@ -496,7 +591,7 @@ async fn finish_with_jobs(
     stored.retain(|name, _| {
         !["job", "canary", "checked", "kept-out", "ordered", "stalled", "operated", "losses", "paused"]
             .contains(&name.as_str())
-            && !["smaller", "mixed", "leap-day"].contains(&name.as_str())
+            && !["smaller", "mixed", "leap-day", "host-path", "scratch"].contains(&name.as_str())
             && !["replaced", "unlabelled", "registered", "unrecorded", "emptied", "drainplan-reboot"]
                 .contains(&name.as_str())
     });

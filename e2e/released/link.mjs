@@ -1,7 +1,9 @@
-// Prints what "Copy a link with this cluster" copies, with the link.js of a release: node link.mjs LINK.JS < cluster.json
+// Prints what "Copy a link with this cluster" copies, with the lab of a release: node link.mjs LINK.JS PLUGIN < cluster.json
+import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
 
-const { pack, slim } = await import(`data:text/javascript,${encodeURIComponent(readFileSync(process.argv[2], 'utf8'))}`);
+const { pack, shortened } = await import(`data:text/javascript,${encodeURIComponent(readFileSync(process.argv[2], 'utf8'))}`);
 const manifest = `apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
 metadata: {name: from-link}
@@ -9,7 +11,20 @@ spec:
   nodes: {names: [mid-drain, surge]}
   afterDrain: {then: Uncordon}
 `;
-const files = [{ name: 'cluster.json', text: slim(readFileSync(0, 'utf8')) }];
+const files = [{ name: 'cluster.json', text: readFileSync(0, 'utf8') }];
 // Without this move of a slider the node surge is blocked.
 const budgets = [{ namespace: 'default', name: 'single', unavailable: 1 }];
-console.log(`http://127.0.0.1:8000/lab/#cluster=${await pack({ files, budgets, plan: { manifest } })}`);
+const plan = { manifest };
+
+// The page asks the plugin which parts of the files go into a link. Without a display, the plugin opens no browser.
+const { DISPLAY, WAYLAND_DISPLAY, ...env } = process.env;
+const lab = spawn(process.argv[3], ['lab'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
+try {
+  const { value: greeting } = await createInterface(lab.stdout)[Symbol.asyncIterator]().next();
+  const body = JSON.stringify({ now: new Date(), files, budgets, plan, want: 'link' });
+  const answer = await (await fetch(`${greeting.match(/http:\S+/)[0]}answer`, { method: 'POST', body })).json();
+  if (!answer.files) throw new Error(JSON.stringify(answer));
+  console.log(`http://127.0.0.1:8000/lab/#cluster=${await pack({ files: shortened(answer.files), budgets, plan })}`);
+} finally {
+  lab.kill();
+}
