@@ -100,7 +100,6 @@
   token: *controller
   allowed:
   - annotate pod web controller.kubernetes.io/pod-deletion-cost=-2147483647
-  - scale deployment queue --replicas=1
   - patch pod job -n drainplan-jobs -p {"spec":{"activeDeadlineSeconds":1}}
   - create job any -n drainplan-jobs --image=registry.example/web:1
   - delete pod job -n drainplan-jobs
@@ -110,7 +109,7 @@
     - patch pod web -p {"metadata":{"generateName":"other"}}
     - patch pod web -p {"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"gone","uid":"1"}]}}
     - set image pod/job -n drainplan-jobs job=registry.example/other:1
-    only take one replica back: [scale deployment queue --replicas=2]
+    cannot patch resource "deployments/scale": [scale deployment queue --replicas=1]
     only in namespaces with the label: [delete pod web]
     cannot create: [create job any --image=registry.example/web:1]
 

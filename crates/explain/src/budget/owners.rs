@@ -20,7 +20,7 @@ pub enum Found {
 pub struct OwnerScale {
     pub uid: Text,
     pub replicas: i32,
-    /// The same without a replica that drainplan has added for a while.
+    /// The same, or the minimum of its autoscaler where the judgement assumes that.
     pub lasting: i32,
     /// The labels of its pod template, where they are known.
     pub template: Option<Labels>,
@@ -228,7 +228,7 @@ fn scale_of(workload: &Workload) -> OwnerScale {
     OwnerScale {
         uid: workload.uid.clone(),
         replicas: workload.replicas,
-        lasting: workload.lasting_replicas(),
+        lasting: workload.replicas,
         template: Some(workload.template_labels.clone()),
     }
 }

@@ -32,7 +32,7 @@ impl<'a> Explainer<'a> {
         let budgets: Vec<&Pdb> = cluster.budgets_of(pod).map(AsRef::as_ref).collect();
         let need = match budgets[..] {
             [] => {
-                let is_single = cluster.deployment_of(pod).is_some_and(|of| of.lasting_replicas() == 1);
+                let is_single = cluster.deployment_of(pod).is_some_and(|of| of.replicas == 1);
                 (policy.surge == Some(Surge::Singletons) && pod.ready && is_single).then_some(Need::OnlyPod)
             }
             _ if !pod.ready => {

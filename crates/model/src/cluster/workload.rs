@@ -42,14 +42,6 @@ pub struct Surge {
     pub unowned: bool,
 }
 
-impl Workload {
-    /// Returns `spec.replicas`.
-    #[must_use]
-    pub fn lasting_replicas(&self) -> i32 {
-        self.replicas
-    }
-}
-
 /// How a StatefulSet numbers and replaces its pods.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Ordinals {

@@ -187,7 +187,7 @@ pub fn with_parent(cluster: &Cluster, owner: &OwnerRef) -> String {
 /// Returns how many pods an owner wants, where that is known.
 pub fn replicas(cluster: &Cluster, owner: &OwnerRef, workload: Option<&Workload>) -> Option<i32> {
     match (workload, cluster.scale(&owner.uid)) {
-        (Some(workload), _) => Some(workload.lasting_replicas()),
+        (Some(workload), _) => Some(workload.replicas),
         (None, Some(Scale::Replicas { replicas, .. })) => Some(*replicas),
         _ => None,
     }
