@@ -93,7 +93,8 @@ impl Reboot {
                 &mut changes,
                 &json!({"nodes": {"names": null}, "afterDrain": {"reboot": null}}),
             );
-            if spec.pointer("/nodes/whenCordoned").is_none() {
+            // A standing plan also skips the cordoned nodes that it names, and its copy is no standing plan.
+            if model.skips_cordoned() {
                 json_patch::merge(&mut spec, &json!({"nodes": {"whenCordoned": "Skip"}}));
             }
         } else {
@@ -342,9 +343,6 @@ impl SpecFlags {
             flags.when_label.push(names::REBOOT_REQUIRED.to_owned());
         } else {
             flags.set.insert(0, Assignment { path: "afterDrain.reboot".to_owned(), value: json!("Always") });
-        }
-        if flags.selector.is_some() {
-            flags.set.insert(0, Assignment { path: "nodes.whenCordoned".to_owned(), value: json!("Skip") });
         }
         let spec = DrainPlanSpec::deserialize(flags.to_spec(Some("Uncordon"))?)?;
         ensure!(

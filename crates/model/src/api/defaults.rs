@@ -100,9 +100,12 @@ impl DrainPlanSpec {
     }
 
     /// Whether the plan leaves nodes alone that somebody else has cordoned.
+    ///
+    /// A maintenance could ruin a repair, so by default it takes such a node only if the plan names that node.
     #[must_use]
     pub fn skips_cordoned(&self) -> bool {
-        self.nodes.when_cordoned.map_or(self.is_standing(), |written| written == WhenCordoned::Skip)
+        let default = self.is_standing() || (self.has_maintenance() && self.nodes.selector.is_some());
+        self.nodes.when_cordoned.map_or(default, |written| written == WhenCordoned::Skip)
     }
 
     /// Returns how many of `selected` nodes may have a condition or a taint of `nodes.when`.

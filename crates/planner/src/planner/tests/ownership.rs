@@ -126,7 +126,10 @@ fn a_node_that_registers_again_gets_its_cordon_back() {
     let mut by_person = World::new().node("a");
     by_person.set_node("a", |node| node.unschedulable = true);
     for (mut world, mark) in [(by_person, names::WAS_CORDONED), (kept_out(), names::KEPT_CORDONED)] {
-        world.apply("first", &reboots());
+        world.apply(
+            "first",
+            &json!({"nodes": {"whenCordoned": "Drain"}, "afterDrain": {"waitFor": "Reboot"}}),
+        );
         world.cluster.delete_node("a");
         world.run(None);
         world.change("a", |node| (node.uid, node.boot_id) = ("new".into(), "new".into()));
@@ -292,4 +295,23 @@ fn the_maintenance_of_another_program_holds_a_node() {
     assert_eq!(world.node_status("p", "a").reason.as_deref(), Some("ClaimedByOther"));
     world.change("a", |node| node.maintenance.clear());
     assert!(world.announced("a"));
+}
+
+#[test]
+fn a_maintenance_skips_a_node_that_a_person_has_cordoned_unless_the_plan_names_it() {
+    let named = json!({"selector": null, "names": ["a"]});
+    for (changes, is_taken) in [
+        (json!({"afterDrain": {"waitFor": "Reboot"}}), false),
+        (json!({"afterDrain": {"waitFor": "Release"}}), false),
+        (json!({"jobs": {"maintenance": "update"}}), false),
+        (json!({"afterDrain": {"waitFor": "Reboot"}, "nodes": named}), true),
+        (json!({"afterDrain": {"waitFor": "Reboot"}, "nodes": {"whenCordoned": "Drain"}}), true),
+        (json!({}), true),
+    ] {
+        let mut world = World::new().node("a");
+        world.set_node("a", |node| node.unschedulable = true);
+        world.apply("p", &changes);
+        assert_eq!(world.state("a") != "Skipped CordonedByOther", is_taken, "{changes}");
+        assert_eq!(world.changes.is_empty(), !is_taken, "{changes}");
+    }
 }

@@ -193,7 +193,11 @@ fn a_node_that_somebody_has_cordoned_is_skipped_or_named() {
     assert!(world.changes.iter().all(|(node, _)| node != "a") && world.warned().is_empty());
 
     for (wait_for, warned) in [("Reboot", vec!["CordonedByOther"]), ("Nothing", vec![])] {
-        let mut world = fleet(&["a"], wait_for, &json!({"afterDrain": {"then": "Uncordon"}}));
+        let mut world = fleet(
+            &["a"],
+            wait_for,
+            &json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": {"then": "Uncordon"}}),
+        );
         world.set_node("a", |node| node.unschedulable = true);
         world.run(None);
         assert_eq!(world.warned(), warned);
