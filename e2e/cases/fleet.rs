@@ -23,6 +23,11 @@ pub fn maintaining(nodes: &[String], wait_for: &str, changes: &Value) -> Value {
     spec
 }
 
+/// Returns the changes with which a plan takes so many nodes at once from its start, so that only other gates hold them.
+pub fn at_once(nodes: impl Into<Value>) -> Value {
+    json!({"pace": {"maxConcurrentNodes": nodes.into(), "canary": {"nodes": 0}}})
+}
+
 /// Creates nodes that each run a Ready pod of the DaemonSet `agent`.
 pub async fn with_agents<const N: usize>(env: &CaseEnv, suffixes: [&str; N]) -> Result<[String; N]> {
     let nodes = env.nodes(suffixes, 110).await?;

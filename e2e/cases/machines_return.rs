@@ -11,7 +11,9 @@ use kube::{Api, ResourceExt as _};
 use serde_json::json;
 
 use super::case::{Case, shared};
-use super::fleet::{boot, ensure_order, label, maintaining, reboot, set_crashing, shows_reason, with_agents};
+use super::fleet::{
+    at_once, boot, ensure_order, label, maintaining, reboot, set_crashing, shows_reason, with_agents,
+};
 use super::support::{TIMEOUT, apply_change, over, report, says};
 use super::windows::from_now;
 
@@ -219,9 +221,7 @@ async fn budget_over_a_daemon_set_holds(env: CaseEnv) -> Result<()> {
             budget.status.as_ref().is_some_and(|status| status.observed_generation == Some(1))
         })
         .await?;
-    let plan = env
-        .plan("plan", maintaining(&all[..2], "Reboot", &json!({"pace": {"maxConcurrentNodes": 2}})))
-        .await?;
+    let plan = env.plan("plan", maintaining(&all[..2], "Reboot", &at_once(2))).await?;
     says(
         &plan,
         &[&format!(

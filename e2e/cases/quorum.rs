@@ -8,7 +8,7 @@ use serde_json::json;
 use super::case::{Case, own};
 use super::drain_command::run;
 use super::fleet::{
-    boot, ensure_order, label, maintaining, make_members, reboot, set_crashing, shows_reason,
+    at_once, boot, ensure_order, label, maintaining, make_members, reboot, set_crashing, shows_reason,
 };
 use super::support::{TIMEOUT, says};
 
@@ -27,9 +27,7 @@ async fn member_is_back_only_with_its_etcd_pod(env: CaseEnv) -> Result<()> {
     let all = env.nodes(["a", "b", "c", "d", "e"], 110).await?;
     let [a, b, ..] = &all;
     make_members(&env, &all, "control-plane").await?;
-    let plan = env
-        .plan("plan", maintaining(&all, "Reboot", &json!({"pace": {"maxConcurrentNodes": "100%"}})))
-        .await?;
+    let plan = env.plan("plan", maintaining(&all, "Reboot", &at_once("100%"))).await?;
     boot(&env, a).await?;
     let pod = set_crashing(&env, "etcd", a, true).await?;
     says(&plan, &[&format!("{pod} is not Ready"), &format!("control-plane node {a} is in progress")]).await?;
@@ -46,9 +44,7 @@ async fn etcd_nodes_go_one_at_a_time(env: CaseEnv) -> Result<()> {
     for node in [a, b, c] {
         label(&env, node, "node-role.kubernetes.io/etcd", Some("true")).await?;
     }
-    let plan = env
-        .plan("plan", maintaining(&all, "Reboot", &json!({"pace": {"maxConcurrentNodes": "50%"}})))
-        .await?;
+    let plan = env.plan("plan", maintaining(&all, "Reboot", &at_once("50%"))).await?;
     for node in workers.iter().chain([a, b, c]) {
         boot(&env, node).await?;
     }
@@ -63,8 +59,7 @@ async fn upgrade_takes_the_control_plane_first(env: CaseEnv) -> Result<()> {
     for node in [x, y] {
         label(&env, node, "node-role.kubernetes.io/master", Some("")).await?;
     }
-    let plan =
-        env.plan("plan", maintaining(&all, "Upgrade", &json!({"pace": {"maxConcurrentNodes": 2}}))).await?;
+    let plan = env.plan("plan", maintaining(&all, "Upgrade", &at_once(2))).await?;
     says(&plan, &[&format!("node {y}: control-plane node {x} is in progress")]).await?;
     boot(&env, x).await?;
     says(&plan, &[&format!("control-plane node {y} is upgraded first")]).await?;

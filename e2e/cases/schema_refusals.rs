@@ -307,7 +307,7 @@ fn wrong_maintenance() -> Vec<Wrong> {
         wrong(replacing(json!({"pods": {"whenBlocked": "EvictOthers"}})), NO_EFFECT),
         wrong(replacing(json!({"pods": {"rules": [{"action": "Skip"}]}})), NO_EFFECT),
         wrong(replacing(json!({"pace": {"order": "Fastest"}})), NO_EFFECT),
-        wrong(json!({"pace": {"canary": {"nodes": 0}}}), "should be greater than or equal to 1"),
+        wrong(json!({"pace": {"canary": {"nodes": -1}}}), "should be greater than or equal to 0"),
         wrong(json!({"pace": {"canary": {"nodes": 51}}}), "should be less than or equal to 50"),
         wrong(json!({"pace": {"canary": {"soak": "a while"}}}), MAY_BE_ZERO),
         wrong(json!({"pace": {"canary": {"soak": "99999h99999h99999h99999h"}}}), "may not be more than 20"),

@@ -213,7 +213,7 @@ async fn by_plan(installation: &Installation) -> Result<()> {
     let reboots =
         handed_over.try_for_each_concurrent(None, |node| async move { reboot(installation, &node).await });
     let spec = json!({"nodes": {"selector": {"matchLabels": {"pool": "fleet"}}}, "afterDrain": {"waitFor": "Reboot"},
-        "pace": {"maxConcurrentNodes": AT_ONCE, "order": "Fastest"}});
+        "pace": {"maxConcurrentNodes": AT_ONCE, "order": "Fastest", "canary": {"nodes": 0}}});
     let plan = PlanRun::create(installation.client(), "reboot", spec).await?;
     tokio::select! {
         ended = plan.ends(PlanPhase::Completed, TIMEOUT) => ended.map(drop),

@@ -127,7 +127,7 @@ fn night(fleet: &Fleet, cluster: &Cluster, at_once: u32, order: &str) -> Result<
     let plan = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan",
         "metadata": {"name": "reboot", "uid": "reboot", "generation": 1, "creationTimestamp": NOW},
         "spec": {"nodes": {"selector": {"matchLabels": {"pool": "fleet"}}}, "afterDrain": {"waitFor": "Reboot"},
-            "pace": {"maxConcurrentNodes": at_once, "order": order}}});
+            "pace": {"maxConcurrentNodes": at_once, "order": order, "canary": {"nodes": 0}}}});
     let question = Question {
         cluster: cluster.clone(),
         plans: vec![serde_json::from_value(plan)?],

@@ -188,10 +188,22 @@ impl DrainPlanSpec {
         self.then() == Some(Then::Uncordon) && !self.expects_new_nodes()
     }
 
-    /// Returns the nodes that go first and alone.
+    /// Returns the nodes that go first and alone. With one slot, each node goes alone without being a canary.
     #[must_use]
     pub fn canary(&self) -> Option<&Canary> {
-        self.pace.as_ref().and_then(|pace| pace.canary.as_ref())
+        let Some(written) = &self.pace.as_ref()?.canary else {
+            let has_several_slots = self.max_concurrent_nodes(Self::MAX_CONCURRENT_NODES) > 1;
+            return (self.has_routine_work() && has_several_slots).then(Canary::without_soak);
+        };
+        (written.nodes() > 0).then_some(written)
+    }
+
+    /// Whether the plan reboots, upgrades or runs a maintenance Job on nodes that have no fault.
+    #[must_use]
+    pub fn has_routine_work(&self) -> bool {
+        let when = &self.nodes.when;
+        (self.awaits_restart() || self.job(JobStep::Maintenance).is_some())
+            && (when.is_empty() || when.iter().any(|signal| !signal.is_fault()))
     }
 
     /// Whether the plan may take a control-plane node without which the API server is down.

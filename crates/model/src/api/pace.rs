@@ -1,5 +1,7 @@
 //! `spec.pace`: how many nodes a plan drains at once, and what it waits for between them.
 
+use std::sync::LazyLock;
+
 use jiff::SignedDuration;
 use kube::KubeSchema;
 use schemars::JsonSchema;
@@ -49,7 +51,8 @@ pub struct Pace {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order: Option<NodeOrder>,
     /// Tests the maintenance on a few nodes first, the canaries. The other nodes start only when the canaries have stayed healthy
-    /// for canary.soak. The value {} turns this on. See docs/reference/pace.md#canaries. No default.
+    /// for canary.soak. If this field is absent, the first node of a run with reboots, upgrades or maintenance Jobs still goes alone
+    /// until it is back, unless the plan is only for faults. See docs/reference/pace.md#canaries. Default: one node without a soak.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub canary: Option<Canary>,
     /// If true, the plan may maintain the only control-plane node, or one of only two etcd members. The API server is down during
@@ -73,9 +76,9 @@ pub enum NodeOrder {
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Canary {
-    /// How many nodes are canaries. Default: 1.
+    /// How many nodes are canaries. With 0, no node goes alone. Default: 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schemars(range(min = 1, max = 50))]
+    #[schemars(range(min = 0, max = 50))]
     pub nodes: Option<i32>,
     /// How long each canary must stay healthy. The node, its DaemonSet pods and its static pods must stay Ready. A restart of one
     /// of these pods begins this time anew. Default: 1h.
@@ -84,10 +87,16 @@ pub struct Canary {
 }
 
 impl Canary {
+    /// Returns one canary that passes as soon as it is back.
+    pub(super) fn without_soak() -> &'static Self {
+        static CANARY: LazyLock<Canary> = LazyLock::new(|| Canary { nodes: None, soak: "0s".parse().ok() });
+        &CANARY
+    }
+
     /// Returns how many nodes go first.
     #[must_use]
     pub fn nodes(&self) -> usize {
-        self.nodes.and_then(|nodes| usize::try_from(nodes).ok()).unwrap_or(1).max(1)
+        self.nodes.and_then(|nodes| usize::try_from(nodes).ok()).unwrap_or(1)
     }
 
     /// Returns how long they must stay well.

@@ -1,5 +1,7 @@
 //! `pace.canary`: the first nodes go alone, and the others start when these have stayed well for a time.
 //!
+//! Routine work has one canary without a soak by default.
+//!
 //! A canary is a watched node that the others wait for. `maintenance_steps/soak.rs` keeps its time.
 
 use jiff::{SignedDuration, Timestamp};

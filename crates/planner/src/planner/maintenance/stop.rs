@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use super::record::{Boot, Failure, FailureKind, QUIET, Reach};
-use crate::api::{Canary, DrainPlanSpec, JobStep, MaintenanceState, Repeat, StopEnd, after};
+use crate::api::{Canary, DrainPlanSpec, MaintenanceState, Repeat, StopEnd, after};
 
 /// How a stop ends.
 pub struct WayOut {
@@ -28,9 +28,7 @@ pub enum Prospect {
 
 /// Whether a plan reboots, upgrades or runs a maintenance Job on nodes that have no fault.
 pub fn has_routine_work(spec: &DrainPlanSpec) -> bool {
-    let when = &spec.nodes.when;
-    (spec.awaits_restart() || spec.job(JobStep::Maintenance).is_some())
-        && (when.is_empty() || when.iter().any(|signal| !signal.is_fault()))
+    spec.has_routine_work()
 }
 
 impl Failure {

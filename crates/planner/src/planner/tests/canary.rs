@@ -143,3 +143,50 @@ fn three_lost_canaries_stall_the_plan() {
         assert_eq!(world.state("d"), expected);
     }
 }
+
+#[test]
+fn the_first_node_of_routine_work_goes_alone_until_it_is_back() {
+    for wait_for in ["Reboot", "Upgrade"] {
+        let mut world = fleet(&["a", "b", "c", "d"], wait_for, &json!({"pace": {"maxConcurrentNodes": 3}}));
+        world.run(None);
+        world.reboot("a");
+        world.after(60);
+        assert_eq!(world.in_progress(), ["a"]);
+        world.restart("agent-a");
+        world.after(10);
+        assert_eq!(world.in_progress(), ["b", "c", "d"]);
+    }
+}
+
+#[test]
+fn a_bad_update_reaches_only_the_first_node() {
+    let mut world = fleet(&["a", "b", "c", "d"], "Reboot", &json!({"pace": {"maxConcurrentNodes": "100%"}}));
+    world.run(None);
+    world.set_node("a", |node| node.ready = "Unknown".into());
+    world.after(600);
+    assert_eq!(world.phase("p"), PlanPhase::Failed);
+    assert!(!world.changes.iter().any(|(node, change)| node != "a" && change.is_claim()));
+}
+
+#[test]
+fn only_routine_work_has_a_canary_by_default_and_zero_nodes_switch_it_off() {
+    let faults = json!({"when": [{"condition": "Hung", "for": "0s"}], "maxSignalled": 2});
+    for (wait_for, mut changes, at_once) in [
+        ("Nothing", json!({"afterDrain": {"then": "Uncordon"}, "jobs": {"maintenance": "update"}}), 1),
+        ("Reboot", json!({"pace": {"canary": {"nodes": 0}}}), 2),
+        ("Reboot", json!({"nodes": faults}), 2),
+        ("Release", json!({}), 2),
+        ("Deletion", json!({}), 2),
+    ] {
+        changes["pace"]["maxConcurrentNodes"] = json!(2);
+        let mut world = fleet(&["a", "b"], wait_for, &changes).node("spare");
+        world.add_label("spare", "pool", "spare");
+        if changes.get("nodes").is_some() {
+            world.set_node("a", ownership::condition("Hung", "True"));
+            world.set_node("b", ownership::condition("Hung", "True"));
+        }
+        world.run(None);
+        world.after(1);
+        assert_eq!(world.in_progress().len(), at_once, "{wait_for} {changes}");
+    }
+}

@@ -16,7 +16,7 @@ pub fn members(world: &mut World, nodes: &[&str], role: &str) {
 }
 
 fn all_at_once(nodes: &[&str], wait_for: &str) -> World {
-    fleet(nodes, wait_for, &json!({"pace": {"maxConcurrentNodes": "100%"}}))
+    fleet(nodes, wait_for, &json!({"pace": {"maxConcurrentNodes": "100%", "canary": {"nodes": 0}}}))
 }
 
 pub fn maintain_member(world: &mut World, node: &str) {

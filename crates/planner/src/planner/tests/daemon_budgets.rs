@@ -5,7 +5,7 @@ use super::*;
 use crate::planner::events_between;
 
 fn with_budget(wait_for: &str, field: &str, value: i32) -> World {
-    let spec = json!({"pace": {"maxConcurrentNodes": 3}, "afterDrain": {"then": "Uncordon"}});
+    let spec = json!({"pace": {"maxConcurrentNodes": 3, "canary": {"nodes": 0}}, "afterDrain": {"then": "Uncordon"}});
     let mut world = fleet(&["a", "b", "c", "d"], wait_for, &spec);
     world.cluster.apply_budget(pdb("agent", field, value));
     world

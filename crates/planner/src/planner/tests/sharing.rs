@@ -13,7 +13,7 @@ fn workers(names: &[&str]) -> World {
 
 /// Returns a standing plan that reboots all workers, so many at once.
 fn routine(slots: i32) -> Value {
-    json!({"repeat": "WhenNeeded", "nodes": {"when": [{"label": "pool"}]}, "pace": {"maxConcurrentNodes": slots},
+    json!({"repeat": "WhenNeeded", "nodes": {"when": [{"label": "pool"}]}, "pace": {"maxConcurrentNodes": slots, "canary": {"nodes": 0}},
         "afterDrain": {"waitFor": "Reboot"}})
 }
 

@@ -56,7 +56,8 @@ fn a_node_that_does_not_return_ends_the_plan() {
 
 #[test]
 fn each_new_node_takes_the_place_of_one() {
-    let mut world = vanished(&["a", "b", "c", "d"], &json!({"pace": {"maxConcurrentNodes": 2}}));
+    let mut world =
+        vanished(&["a", "b", "c", "d"], &json!({"pace": {"maxConcurrentNodes": 2, "canary": {"nodes": 0}}}));
     world.join("other");
     world.add_label("other", "pool", "other");
     world.join("new");

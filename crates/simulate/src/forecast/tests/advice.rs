@@ -137,7 +137,7 @@ fn no_number_of_nodes_is_tried_that_the_reboots_alone_rule_out() {
     let nodes = ["a", "b", "c", "d", "e", "f", "g", "h"];
     let mut spec = over(&nodes);
     spec["afterDrain"] = json!({"waitFor": "Reboot"});
-    spec["pace"] = json!({"order": "Fastest"});
+    spec["pace"] = json!({"order": "Fastest", "canary": {"nodes": 0}});
     let workers = Recorder { count: 1, ..Recorder::default() };
     let answer =
         forecast_on(&Objects::nodes(&nodes).daemon_set("agent", &nodes, 1).ask(&spec), &workers, |_| ())

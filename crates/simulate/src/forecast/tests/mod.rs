@@ -428,9 +428,10 @@ const ONE_REBOOT: i64 = 30 + 300 + 60 + 10;
 #[test]
 fn a_maintenance_includes_the_pods_that_stay_their_budget_and_the_canary() {
     let canary = json!({"maxConcurrentNodes": 3, "canary": {"soak": "30h"}});
-    let at_once = json!({"maxConcurrentNodes": 3});
+    let first_alone = json!({"maxConcurrentNodes": 3});
+    let at_once = json!({"maxConcurrentNodes": 3, "canary": {"nodes": 0}});
     for (pace, allowed, rounds, soak) in
-        [(&at_once, 3, 1, 0), (&at_once, 0, 3, 0), (&canary, 3, 2, 30 * 3600)]
+        [(&at_once, 3, 1, 0), (&at_once, 0, 3, 0), (&first_alone, 3, 2, 0), (&canary, 3, 2, 30 * 3600)]
     {
         let forecast = forecast(&reboots(pace, allowed)).unwrap();
         let more = forecast.seconds.unwrap() - rounds * ONE_REBOOT - soak;
@@ -441,7 +442,7 @@ fn a_maintenance_includes_the_pods_that_stay_their_budget_and_the_canary() {
         assert!(
             waits("AwaitingNodePods")
                 && waits("LeavingLoadBalancers")
-                && waits("AwaitingCanary") == (soak > 0)
+                && waits("AwaitingCanary") == (*pace != at_once)
         );
     }
 }
