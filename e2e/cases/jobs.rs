@@ -18,6 +18,7 @@ pub fn cases() -> Vec<Case> {
     vec![
         own!(364, each_job_runs_once_whatever_crashes),
         own!(365, a_job_that_goes_wrong_says_why),
+        own!(571, a_deadline_kills_no_job_that_has_started),
         own!(401, jobs_are_judged_by_their_result),
     ]
 }
@@ -96,6 +97,13 @@ impl Jobs {
         };
         self.pods.until("the pod of the Job", TIMEOUT, has_pod).await?;
         Ok(job)
+    }
+
+    /// Waits until the controller has seen that the containers of a Job run.
+    async fn has_started(&self, job: &JobStatus) -> Result<()> {
+        let has_run = r"--for=jsonpath={.metadata.annotations.drainplan\.dev/ran}";
+        let wait = ["wait", "-n", NAMESPACE, &format!("job/{}", job.name), "--timeout=5m", has_run];
+        self.env.installation.testbed.kubectl(&wait).await.map(drop)
     }
 
     /// Ends the pod of a Job with this state of its container, as its kubelet would. Returns the pod.
@@ -184,7 +192,7 @@ async fn a_job_that_goes_wrong_says_why(env: CaseEnv) -> Result<()> {
     jobs.template("pending", &Template::new().sim("start", "never")).await?;
     tokio::try_join!(
         fails(&jobs),
-        hangs(&jobs),
+        hangs_before_the_drain(&jobs),
         is_deleted(&jobs),
         outlasts_its_plan(&jobs),
         never_starts(&jobs),
@@ -228,10 +236,10 @@ async fn fails(jobs: &Jobs) -> Result<()> {
     Ok(())
 }
 
-async fn hangs(jobs: &Jobs) -> Result<()> {
-    let plan = jobs.plan("hangs", json!({"maintenance": "hangs"})).await?;
-    let job = plan.times_out_after("maintenance", jobs.runs(&plan, JobStep::Maintenance)).await?;
-    ends_with(&plan, "MaintenanceJobFailed", "had not ended at its deadline, and is deleted").await?;
+async fn hangs_before_the_drain(jobs: &Jobs) -> Result<()> {
+    let plan = jobs.plan("hangs", json!({"beforeDrain": "hangs"})).await?;
+    let job = plan.times_out_after("node", jobs.runs(&plan, JobStep::BeforeDrain)).await?;
+    ends_with(&plan, "JobFailed", "had not ended at its deadline, and is deleted").await?;
     ensure!(jobs.api().get_opt(&job.name).await?.is_none(), "the Job still exists");
     Ok(())
 }
@@ -254,9 +262,8 @@ async fn never_starts(jobs: &Jobs) -> Result<()> {
 async fn loses_its_pod(jobs: &Jobs) -> Result<()> {
     let plan = jobs.plan_until("Reboot", "collected", json!({"maintenance": "hangs"})).await?;
     let job = jobs.runs(&plan, JobStep::Maintenance).await?;
-    let (testbed, name) = (&jobs.env.installation.testbed, format!("job/{}", job.name));
-    let has_run = r"--for=jsonpath={.metadata.annotations.drainplan\.dev/ran}";
-    testbed.kubectl(&["wait", "-n", NAMESPACE, &name, "--timeout=5m", has_run]).await?;
+    jobs.has_started(&job).await?;
+    let testbed = &jobs.env.installation.testbed;
     testbed
         .kubectl(&["delete", "pods", "-n", NAMESPACE, &format!("--selector=job-name={}", job.name)])
         .await?;
@@ -290,6 +297,54 @@ async fn outlasts_its_plan(jobs: &Jobs) -> Result<()> {
     jobs.env.node_becomes(&plan.name, false, &[]).await?;
     let steps = jobs.steps_on(&plan.name);
     ensure!(steps == JobStep::ALL.map(JobStep::label), "{steps:?}");
+    Ok(())
+}
+
+/// A Job that runs at its deadline keeps its pod, and neither `afterReturn` nor another plan begins before its end. A Job that has never
+/// started is deleted.
+async fn a_deadline_kills_no_job_that_has_started(env: CaseEnv) -> Result<()> {
+    let jobs = Jobs::install(&env).await?;
+    jobs.template("quick", &quick()).await?;
+    jobs.template("hangs", &Template::new()).await?;
+    jobs.template("pending", &Template::new().sim("start", "never")).await?;
+    tokio::try_join!(outlasts_its_deadline(&jobs), has_not_started_at_its_deadline(&jobs)).map(drop)
+}
+
+async fn outlasts_its_deadline(jobs: &Jobs) -> Result<()> {
+    let all = json!({"beforeDrain": "quick", "maintenance": "hangs", "afterReturn": "quick"});
+    let plan = jobs.plan("slow", all).await?;
+    let job = jobs.runs(&plan, JobStep::Maintenance).await?;
+    plan.times_out_after("maintenance", jobs.has_started(&job)).await?;
+    let node = [plan.name.clone()];
+    jobs.env.node_becomes(&node[0], true, &[format!("{}={}", names::LEFT_CORDONED, plan.name)]).await?;
+    let is_busy = "has not ended, and may be changing the machine";
+    says(&plan, &[is_busy]).await?;
+
+    let mut spec = over(&node, "15m", "Uncordon");
+    spec["jobs"] = json!({"maintenance": "quick"});
+    let retry = jobs.env.plan("retry", spec).await?;
+    says(&retry, &[is_busy]).await?;
+    let steps = jobs.steps_on(&node[0]);
+    ensure!(steps == ["before-drain", "maintenance"], "{steps:?}");
+
+    let pod = jobs.end_pod(&job, "Succeeded", json!({"exitCode": 0})).await?;
+    ensure!(pod.metadata.deletion_timestamp.is_none(), "the pod of the Job was deleted");
+    ends_with(&plan, "MaintenanceJobFailed", "had not ended at its deadline, and keeps running").await?;
+    let kept = jobs.api().get(&job.name).await?.spec.and_then(|spec| spec.ttl_seconds_after_finished);
+    ensure!(kept == Some(7 * 24 * 3600), "the Job and its log stay for {kept:?} seconds");
+    retry.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let steps = jobs.steps_on(&node[0]);
+    ensure!(steps == ["before-drain", "maintenance", "after-return", "maintenance"], "{steps:?}");
+    Ok(())
+}
+
+/// The pod of the last Job never runs, as on a dead machine. That Job must not keep its plan from ending.
+async fn has_not_started_at_its_deadline(jobs: &Jobs) -> Result<()> {
+    let plan = jobs.plan("idle", json!({"maintenance": "quick", "afterReturn": "pending"})).await?;
+    let job = jobs.runs(&plan, JobStep::AfterReturn).await?;
+    plan.change(json!({"timeouts": {"node": "1s", "maintenance": "1s"}})).await?;
+    ends_with(&plan, "MaintenanceJobFailed", &job.name).await?;
+    ensure!(jobs.api().get_opt(&job.name).await?.is_none(), "the Job still exists");
     Ok(())
 }
 

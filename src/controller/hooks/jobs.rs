@@ -68,7 +68,7 @@ pub async fn carry_out(
                 delete(&jobs, &undo).await?;
             }
             let Some(found) = found else { return Ok(JobView::Settled) };
-            settle(&jobs, job, &found).await
+            settle(client, &jobs, job, &found).await
         }
     }
 }
@@ -162,9 +162,8 @@ async fn run(
         return Ok(JobView::Running(None));
     }
     let pods: Api<Pod> = Api::namespaced(client.clone(), &job.namespace().unwrap_or_default());
-    let of_job = format!("batch.kubernetes.io/controller-uid={}", job.uid().unwrap_or_default());
-    let listed = pods.list(&ListParams::default().labels(&of_job)).await?;
-    let pod = listed.items.last();
+    let pod = pod_of(&pods, job).await?;
+    let pod = pod.as_ref();
     if request.action == JobAction::Withdraw
         && job_state::ending(job).is_none()
         && job_state::is_untouched(job, pod)
@@ -177,6 +176,11 @@ async fn run(
         patch(jobs, job, &json!({"metadata": metadata})).await?;
     }
     Ok(job_state::view(job, pod))
+}
+
+async fn pod_of(pods: &Api<Pod>, job: &Job) -> Result<Option<Pod>, kube::Error> {
+    let of_job = format!("batch.kubernetes.io/controller-uid={}", job.uid().unwrap_or_default());
+    Ok(pods.list(&ListParams::default().labels(&of_job)).await?.items.pop())
 }
 
 /// Ends a Job by a deadline that has passed. Its pod gets that deadline itself: the kubelet then ends it, and the pod stays to show
@@ -199,7 +203,13 @@ async fn withdraw(jobs: &Api<Job>, pods: &Api<Pod>, job: &Job, pod: Option<&Pod>
     }
 }
 
-async fn settle(jobs: &Api<Job>, listed: &JobStatus, job: &Job) -> Result<JobView, kube::Error> {
+/// Lets an ended Job expire, and deletes any other, unless it may be changing a machine. Half an update is worse than a late one.
+async fn settle(
+    client: &Client,
+    jobs: &Api<Job>,
+    listed: &JobStatus,
+    job: &Job,
+) -> Result<JobView, kube::Error> {
     if job_state::ending(job).is_some() {
         let is_in_order = job_state::has_succeeded(job) && listed.phase == JobPhase::Succeeded;
         let seconds = if is_in_order { SUCCEEDED_SECONDS } else { FAILED_SECONDS };
@@ -207,6 +217,12 @@ async fn settle(jobs: &Api<Job>, listed: &JobStatus, job: &Job) -> Result<JobVie
             json!({"metadata": {"uid": job.metadata.uid}, "spec": {"ttlSecondsAfterFinished": seconds}});
         patch(jobs, job, &change).await?;
         return Ok(JobView::Settled);
+    }
+    if listed.may_change_machine() && job.metadata.deletion_timestamp.is_none() {
+        let pods: Api<Pod> = Api::namespaced(client.clone(), &job.namespace().unwrap_or_default());
+        if pod_of(&pods, job).await?.is_some_and(|pod| !job_state::is_untouched(job, Some(&pod))) {
+            return Ok(JobView::Running(None));
+        }
     }
     delete(jobs, job).await?;
     Ok(if listed.uid.is_some() { JobView::Stopping } else { JobView::Settled })

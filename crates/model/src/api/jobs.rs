@@ -97,7 +97,8 @@ pub struct JobStatus {
     /// Since when the Job is in this phase.
     #[serde(deserialize_with = "lenient::time")]
     pub since: Time,
-    /// When the Job must have ended. The controller deletes a Job that still runs at this time.
+    /// When the Job must have ended. A Job that has not ended by then has failed. The controller deletes that Job, unless it is a
+    /// maintenance or afterReturn Job that has started: such a Job may be changing the machine, and keeps running.
     #[serde(deserialize_with = "lenient::time")]
     pub deadline: Time,
     /// Why the Job has not succeeded.
@@ -113,6 +114,20 @@ pub struct JobStatus {
     /// Internal: whether the node has failed because of this Job, so that its message names the Job already.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub reported: bool,
+}
+
+impl JobStatus {
+    /// Whether the Job may change its machine, or may have changed it. `beforeDrain` only prepares a node that still has its pods.
+    #[must_use]
+    pub fn may_change_machine(&self) -> bool {
+        self.step != JobStep::BeforeDrain && self.uid.is_some() && !self.not_started
+    }
+
+    /// Whether the Job may change its machine, and has failed by its deadline. Such a Job is left running.
+    #[must_use]
+    pub fn is_overdue(&self) -> bool {
+        self.may_change_machine() && self.phase == JobPhase::Failed && self.since >= self.deadline
+    }
 }
 
 /// Phase of a Job.

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::{kured, slots};
+use super::{earlier_jobs, kured, slots};
 use crate::api::{Message, NodeReason, after, compose};
 use crate::cluster::{Cluster, FOREIGN_DRAIN, Node, Pod, REMOVAL_TAINTS};
 use crate::planner::context::Context;
@@ -41,9 +41,16 @@ pub fn held_by_others(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, mom
         ));
     }
     match claimed(draft, ctx, node, moment) {
-        None if moment != Moment::Maintenance => cordoned(draft, node),
+        None if moment != Moment::Maintenance => cordoned(draft, node).or_else(|| with_job(draft, ctx, node)),
         hold => hold,
     }
+}
+
+/// Holds a node whose machine the Job of another plan may be changing. The gate "Jobs" waits for the plan's own Jobs.
+fn with_job(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    let job = earlier_jobs::at_work(ctx.others(draft.uid()).map(|known| &*known.plan), &node.name)?;
+    let ends = Ends::by_itself_if(!job.is_overdue());
+    Some(Hold::new(NodeReason::ClaimedByOther, Scope::Unavailable, ends, earlier_jobs::changes_machine(job)))
 }
 
 /// Holds a node that another plan has claimed, or that another tool removes or maintains.

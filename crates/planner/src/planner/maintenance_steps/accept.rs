@@ -8,7 +8,7 @@ use crate::cluster::Node;
 use crate::planner::cordon::failed::{self, Recovered};
 use crate::planner::cordon::node_patch::Patch;
 use crate::planner::cordon::results;
-use crate::planner::gates::stops;
+use crate::planner::gates::{earlier_jobs, stops};
 use crate::planner::health::comparison::faults;
 use crate::planner::health::{admission, size};
 use crate::planner::maintenance::marks::is_about_to_reboot;
@@ -48,6 +48,9 @@ impl Acceptance {
         let (mut effect, patch) = match Claim::on(node) {
             Some(claim) if !is_awaited => {
                 (format!("it cannot be accepted while {} works on it", claim.plan), None)
+            }
+            None if let Some(job) = earlier_jobs::at_work(plans, &node.name) => {
+                (format!("it cannot be accepted while Job {}/{} runs", job.namespace, job.name), None)
             }
             _ => {
                 if record.is_in_work() && !is_awaited {

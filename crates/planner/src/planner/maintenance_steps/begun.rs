@@ -30,11 +30,10 @@ pub fn has_started_job(step: &Step) -> bool {
 
 /// Whether nothing shows any work on the machine. Only then may a plan withdraw its request.
 pub fn is_untouched(node: &Node, step: &Step) -> bool {
-    let has_run = |job: &JobStatus| job.step != JobStep::BeforeDrain && job.uid.is_some() && !job.not_started;
     node.is_ready()
         && request::begun_in_boot(node).is_none()
         && !step.state.has_any_restart(node)
-        && !step.jobs.iter().any(has_run)
+        && !step.jobs.iter().any(JobStatus::may_change_machine)
 }
 
 /// Whether a Job or the reboot component has recorded its start. An uncordon does not cancel such work.

@@ -17,6 +17,7 @@ use crate::planner::context::{Context, SoakEnd, Unhealthy};
 use crate::planner::cordon::failed::{self, Recovered};
 use crate::planner::cordon::node_patch::Patch;
 use crate::planner::decision::request::{NodeChange, Request};
+use crate::planner::gates::earlier_jobs;
 use crate::planner::health::comparison::Health;
 use crate::planner::maintenance::marks;
 use crate::planner::maintenance::next::{Effect, Evidence};
@@ -150,7 +151,9 @@ impl Followed<'_> {
     /// Looks at the node. Also returns the record with which its cordon is lifted, if that is due.
     fn advance(&mut self, ctx: &mut Context<'_>) -> (Attention, Option<Recovered>) {
         let node = self.node;
-        let is_free = Claim::on(node).is_none() && !ctx.taken.holders.contains_key(&node.name);
+        let is_free = Claim::on(node).is_none()
+            && !ctx.taken.holders.contains_key(&node.name)
+            && earlier_jobs::at_work(ctx.all_plans(), &node.name).is_none();
         if self.record.is_in_work() {
             // Somebody has removed the claim and the request.
             if is_free {

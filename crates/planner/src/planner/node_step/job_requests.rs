@@ -66,14 +66,12 @@ fn is_running_out(job: &JobStatus, ctx: &Context<'_>) -> bool {
 
 /// Returns what to do for a Job, and whether the last request was the same.
 fn next_action(job: &JobStatus, view: Option<&JobView>) -> Option<(JobAction, bool)> {
-    let has_failed = matches!(view, Some(JobView::Unknown(_)));
+    let is_repeated = matches!(view, Some(JobView::Unknown(_) | JobView::Running(_)));
     match (job.phase, view) {
         (JobPhase::Pending, Some(JobView::Created { .. })) => None,
         (JobPhase::Pending, _) => Some((JobAction::Create, view.is_some())),
-        (JobPhase::Running, _) => {
-            Some((JobAction::Run, has_failed || matches!(view, Some(JobView::Running(_)))))
-        }
+        (JobPhase::Running, _) => Some((JobAction::Run, is_repeated)),
         (_, Some(JobView::Settled)) => None,
-        _ => Some((JobAction::Settle, has_failed || view == Some(&JobView::Stopping))),
+        _ => Some((JobAction::Settle, is_repeated || view == Some(&JobView::Stopping))),
     }
 }

@@ -4,7 +4,8 @@
 //!
 //! 1. The status lists the Job as `Pending`, with its name. Then the Job is created, suspended.
 //! 2. The status lists it as `Running`, with its UID. Then it is started. A Job with this UID is never created again.
-//! 3. The status has its result. Then the Job gets a time to live, or is deleted if it still runs.
+//! 3. The status has its result. Then the Job gets a time to live, or is deleted if it still runs. A Job that may be changing its
+//!    machine is never deleted. It has failed at its deadline, and its entry stays until it has ended.
 //!
 //! The entries outlast their node: a Job may still run, and `afterReturn` has to undo `beforeDrain`. A node is not started while it
 //! has entries, so they always belong to its last start. The Job that undoes a `beforeDrain` is created before that one, without an
@@ -238,8 +239,10 @@ fn advance_left(job: &mut JobStatus, ctx: &Context<'_>, may_start: bool) {
 fn is_settled(job: &JobStatus, ctx: &Context<'_>) -> bool {
     let given_up = after(job.since.0, SETTLING);
     ctx.wake(given_up);
-    job.phase.has_ended()
-        && (ctx.memory.jobs.get(&job.name) == Some(&JobView::Settled) || ctx.now >= given_up)
+    let view = ctx.memory.jobs.get(&job.name);
+    // Without an answer, as after a restart of the controller, an overdue Job may still be changing its machine.
+    let may_give_up = !job.is_overdue() || view == Some(&JobView::Stopping);
+    job.phase.has_ended() && (view == Some(&JobView::Settled) || (may_give_up && ctx.now >= given_up))
 }
 
 /// Returns the Job `afterReturn` if a `beforeDrain` has begun and nothing has undone it.

@@ -29,6 +29,7 @@ impl World {
                 is_on_node: true,
             },
             JobAction::Run | JobAction::Withdraw => JobView::Running(None),
+            JobAction::Settle if self.has_busy_jobs && job.may_change_machine() => JobView::Running(None),
             JobAction::Settle => JobView::Settled,
         };
         self.memory.jobs.record(job.name.clone(), view, self.now);
@@ -287,4 +288,83 @@ fn a_job_that_had_to_wait_does_not_take_the_last_healthy_members() {
     world.set_node("b", |node| node.ready = "True".into());
     world.run(None);
     assert_eq!(world.running(), [("a", JobStep::Maintenance)]);
+}
+
+/// Returns a plan whose Job for the maintenance of `a` still runs at its deadline.
+fn overdue(wait_for: &str) -> World {
+    let mut world = with_jobs(wait_for, &json!({}));
+    world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+    world.has_busy_jobs = true;
+    world.after(600);
+    world
+}
+
+#[test]
+fn a_job_outlasts_its_deadline_and_the_next_job_waits_for_its_end() {
+    for wait_for in ["Nothing", "Reboot"] {
+        let mut world = overdue(wait_for);
+        assert_eq!(world.state("a"), "Failed MaintenanceJobFailed");
+        assert!(world.message_of("a").contains("keeps running"), "{}", world.message_of("a"));
+        assert!(world.errors().contains("job/a-maintenance-uidp-1"), "{}", world.errors());
+        // A restarted controller knows nothing about the Job.
+        world.memory.jobs = crate::memory::JobViews::default();
+        world.after(3600);
+        assert!(world.running().is_empty() && world.phase("p") == PlanPhase::Running);
+        assert!(world.cordoned("a") && world.marks("a").contains_key(names::LEFT_CORDONED));
+
+        world.has_busy_jobs = false;
+        world.after(10);
+        world.ends(JobStep::AfterReturn, JobView::Succeeded);
+        assert_eq!(
+            (world.phase("p"), world.cordoned("a"), world.cordoned("b")),
+            (PlanPhase::Failed, true, false)
+        );
+    }
+}
+
+#[test]
+fn no_other_plan_takes_the_node_of_an_overdue_job() {
+    let mut world = overdue("Reboot");
+    world.apply(
+        "retry",
+        &json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": {"waitFor": "Reboot"}}),
+    );
+    world.after(30);
+    let waiting = world.node_status("retry", "a");
+    assert_eq!((waiting.phase, waiting.reason.as_deref()), (NodePhase::Pending, Some("ClaimedByOther")));
+    assert!(waiting.message.as_ref().unwrap().contains("kubectl delete job/a-maintenance-uidp-1 -n jobs"));
+
+    world.has_busy_jobs = false;
+    world.after(10);
+    world.ends(JobStep::AfterReturn, JobView::Succeeded);
+    assert!(world.announced("a"));
+}
+
+#[test]
+fn neither_a_retry_nor_an_acceptance_uncordons_the_node_of_an_overdue_job() {
+    let mut world = overdue("Upgrade");
+    world.reboot("a");
+    world.restart("agent-a");
+    let upgraded = json!({"waitFor": "Upgrade", "kubeletVersion": "v1.38.0"});
+    world.apply("retry", &json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": upgraded}));
+    world.after(300);
+    assert!(world.cordoned("a"));
+
+    let plans: Vec<DrainPlan> = world.plans.readable.iter().map(|plan| DrainPlan::clone(plan)).collect();
+    let node = world.cluster.node("a").unwrap();
+    let acceptance = crate::planner::Acceptance::of(&plans[0], &plans, node, world.now).unwrap();
+    assert_eq!(acceptance.effect, "it cannot be accepted while Job jobs/a-maintenance-uidp-1 runs");
+    assert_eq!(acceptance.patch, None);
+}
+
+#[test]
+fn a_deleted_plan_waits_for_an_overdue_job() {
+    let mut world = overdue("Nothing");
+    world.edit_plan("p", |plan| plan.metadata.deletion_timestamp = Some(Time(START)));
+    world.after(3600);
+    assert!(world.running().is_empty() && world.plans.readable[0].metadata.finalizers.is_some());
+    world.has_busy_jobs = false;
+    world.after(10);
+    world.ends(JobStep::AfterReturn, JobView::Succeeded);
+    assert!(world.cordoned("a") && world.plans.readable[0].metadata.finalizers.is_none());
 }

@@ -120,6 +120,8 @@ struct World {
     answer: Option<crate::api::CheckResult>,
     /// What all templates say.
     template: crate::memory::Template,
+    /// Whether the Jobs that a plan settles still run, and may be changing their machines.
+    has_busy_jobs: bool,
 }
 
 impl World {
@@ -138,6 +140,7 @@ impl World {
             chat: vec![],
             answer: None,
             template: crate::memory::Template::default(),
+            has_busy_jobs: false,
         }
     }
 

@@ -185,6 +185,7 @@ fn uncordons_a_node_whose_operator_does_not_react() {
     assert!(!world.cordoned("a"), "nothing has changed");
     // A change of the budget, or of the plan, is worth another try.
     let mut edited = World {
+        has_busy_jobs: false,
         chat: vec![],
         answer: None,
         template: world.template.clone(),

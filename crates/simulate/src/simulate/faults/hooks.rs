@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use jiff::Timestamp;
+use jiff::SignedDuration;
 
 use super::pending::Job;
-use crate::api::{CheckResult, JobStatus, JobStep};
+use crate::api::{CheckResult, JobStatus, JobStep, after};
 use crate::cluster::placement_of;
 use crate::memory::{CheckAnswer, CheckQuery, JobView, Template};
 use crate::planner::{JobAction, JobRequest};
@@ -18,6 +18,8 @@ use crate::simulate::trace::TraceEvent;
 /// Takes the place of the template in a Job whose pod was ended before its start.
 const WITHDRAWN: &str = "withdrawn";
 const NO_IMAGE: &str = "its pod waits (ImagePullBackOff)";
+/// How long a Job that hangs runs beyond its deadline.
+const OVERRUN: SignedDuration = SignedDuration::from_mins(3);
 
 /// Answers the query of a check.
 pub fn answer(world: &WorldState, probe: &CheckQuery) -> CheckAnswer {
@@ -84,6 +86,9 @@ pub fn step_job(world: &mut WorldState, request: &JobRequest) -> JobView {
         }
         (JobAction::Run | JobAction::Withdraw, Some(_)) => JobView::Running(None),
         (JobAction::Run | JobAction::Withdraw, None) => JobView::Deleted,
+        (JobAction::Settle, Some((.., Some(end)))) if listed.may_change_machine() && world.now < end => {
+            JobView::Running(None)
+        }
         // The worst case: the Job is removed as soon as that is allowed.
         (JobAction::Settle, found) => {
             if found.is_some() {
@@ -111,7 +116,7 @@ fn create(world: &mut WorldState, name: &str, template: &str) -> Option<String> 
 
 fn start(world: &mut WorldState, plan: &str, listed: &JobStatus, template: &str) -> JobView {
     let takes = Duration::from_millis(world.random(&listed.name).below(4000));
-    let ends_at = if template == "hangs" { Timestamp::MAX } else { world.later(takes) };
+    let ends_at = if template == "hangs" { after(listed.deadline.0, OVERRUN) } else { world.later(takes) };
     world.faults.hooks.jobs.entry(listed.name.clone()).and_modify(|job| job.ends_at = Some(ends_at));
     world.record(TraceEvent::JobStarted { plan: plan.to_owned(), job: listed.clone(), ends_at });
     let works = ["works", "orders"].contains(&template) && listed.step == JobStep::Maintenance;

@@ -18,6 +18,7 @@ rules! {
     ONCE = "12 a Job runs once for each start of a node";
     LEFT_OUT = "12 no Job is left out";
     IN_ORDER = "12 the Jobs of a node run one after the other, and its pods stay away from its maintenance";
+    ALONE = "12 no plan starts a node while the Job for its maintenance runs, also after its deadline";
     CHECKED = "13 a plan goes on only when its checks have passed after their time";
 }
 
@@ -85,12 +86,11 @@ impl Hooks {
         let Some(status) = &plan.status else { return Ok(()) };
         let key = |node: &str| (plan.name_any(), node.to_owned());
         for job in status.jobs.iter().filter(|job| job.phase == JobPhase::Failed) {
-            // The plan has reported the Job, and deletes it if it runs.
-            self.started
-                .entry(key(&job.node))
-                .or_default()
-                .entry(job.step)
-                .and_modify(|end| *end = now.min(*end));
+            if job.step == JobStep::BeforeDrain {
+                // The plan has reported the Job, and deletes it if it runs. The other Jobs go on.
+                let of_node = self.started.entry(key(&job.node)).or_default();
+                of_node.entry(job.step).and_modify(|end| *end = now.min(*end));
+            }
             if job.step == JobStep::AfterReturn {
                 self.owed.remove(&key(&job.node));
             }
@@ -101,6 +101,9 @@ impl Hooks {
             if node.phase == NodePhase::Draining && was != Some(NodePhase::Draining) {
                 hold(LEFT_OUT, !self.owed.contains(&key(&node.name)), || {
                     format!("{} starts without afterReturn", node.name)
+                })?;
+                hold(ALONE, !self.is_maintained(&node.name, now), || {
+                    format!("{} starts beside {:?}", node.name, self.started)
                 })?;
                 self.started.remove(&key(&node.name));
                 self.goes_on(plan, node.started_at.as_ref().map_or(now, |at| at.0), now)?;
@@ -115,6 +118,12 @@ impl Hooks {
             self.goes_on(plan, status.finished_at.as_ref().map_or(now, |at| at.0), now)?;
         }
         Ok(())
+    }
+
+    /// Whether the Job of any plan for the maintenance of a node runs.
+    fn is_maintained(&self, node: &str, now: Timestamp) -> bool {
+        let mut of_node = self.started.iter().filter(|((_, name), _)| name == node);
+        of_node.any(|(_, ends)| ends.get(&JobStep::Maintenance).is_some_and(|end| *end > now))
     }
 
     fn is_done(&self, now: Timestamp, plan: &DrainPlan, node: &NodeStatus) -> Verdict {

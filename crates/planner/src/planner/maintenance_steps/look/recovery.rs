@@ -5,6 +5,7 @@ use jiff::Timestamp;
 use crate::api::{DrainPlan, DrainPlanSpec, NodeReason, WaitFor, after};
 use crate::cluster::Node;
 use crate::planner::context::Context;
+use crate::planner::gates::earlier_jobs;
 use crate::planner::health::comparison::{Health, faults, is_healthy};
 use crate::planner::maintenance::marks::is_about_to_reboot;
 use crate::planner::maintenance::next::Evidence;
@@ -144,6 +145,7 @@ pub fn is_ready_for(ctx: &Context<'_>, retry: &DrainPlan, node: &Node, failure: 
     Claimant { plan: retry, node }.retries_failure()
         && is_healthy(ctx, &retry.spec, node, failure.baseline.clone())
         && !is_about_to_reboot(node)
+        && earlier_jobs::at_work(ctx.all_plans(), &node.name).is_none()
         && ctx.plan_named(&failure.plan).is_none_or(|own| fault_on(&own.plan.spec, node).is_none())
 }
 
