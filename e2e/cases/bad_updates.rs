@@ -28,6 +28,7 @@ pub fn cases() -> Vec<Case> {
 async fn patch_day(env: &CaseEnv, all: &[String]) -> Result<PlanRun> {
     for node in all {
         nodes::tells(env.client(), node, json!({"kernelVersion": "6.1"})).await?;
+        env.annotate_node(node, names::REBOOT_AGENT, Some("")).await?;
         label(env, node, names::REBOOT_REQUIRED, Some("true")).await?;
     }
     let standing = json!({"repeat": "WhenNeeded", "nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}});

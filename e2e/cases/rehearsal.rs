@@ -208,6 +208,8 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
 async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Result<()> {
     let (nodes, _operators) = add_ons(&env).await?;
     let testbed = &env.installation.testbed;
+    testbed.kubectl(&["annotate", "nodes", "--all", &format!("{}=", names::REBOOT_AGENT)]).await?;
+    testbed.kubectl(&["label", "nodes", "--all", "drainplan.dev/reboot-required=true"]).await?;
     // The forecast plays the windows, checks, Jobs and machines.
     let (plans, file) = (whole_plans()?, testbed.dir().join("plan.json"));
     ensure!(plans.len() >= 10, "only {} plans", plans.len());
@@ -241,7 +243,6 @@ async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Resul
     }
     ensure!(failures.is_empty(), "{}", failures.join("\n"));
 
-    testbed.kubectl(&["label", "nodes", "--all", "drainplan.dev/reboot-required=true"]).await?;
     let plan =
         env.plan("weekly", weekly_spec(&json!({"windows": null, "pods": {"emptyDir": "Evict"}}))?).await?;
     let mut left = nodes.to_vec();

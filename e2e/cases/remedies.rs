@@ -177,6 +177,7 @@ async fn a_reboot_takes_short_names_and_keeps_its_reason(env: CaseEnv) -> Result
 /// A pod crashes after the uncordon. The problem offers the cordon, and stays after it.
 async fn a_pasted_cordon_keeps_pods_off_a_broken_node(env: CaseEnv) -> Result<()> {
     let [a, b] = with_agents(&env, ["a", "b"]).await?;
+    env.annotate_node(&a, names::REBOOT_AGENT, Some("")).await?;
     label(&env, &a, names::REBOOT_REQUIRED, Some("true")).await?;
     let weekly = json!({"repeat": "WhenNeeded", "nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}});
     let plan = env.plan("weekly", maintaining(&[a.clone(), b], "Reboot", &weekly)).await?;

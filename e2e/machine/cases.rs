@@ -129,7 +129,8 @@ pub async fn weekly_reboots_evict_and_reboot(cluster: &Cluster) -> Result<()> {
 pub async fn waits_for_apt_and_for_an_inhibitor(cluster: &Cluster) -> Result<()> {
     let before = boots(cluster).await?;
     guest(cluster, "touch /run/slow-update; offer-update; systemd-run --unit apt apt-get --yes install /srv/updates/update.deb").await?;
-    guest_until(cluster, "test -e /run/reboot-required").await?;
+    let label = r"jsonpath={.metadata.labels.drainplan\.dev/reboot-required}";
+    cluster.sh(&format!("kubectl wait node/guest --for='{label}' --timeout=10m")).await?;
     let plan = cluster
         .plan("apt", json!({"nodes": {"names": ["guest"]}, "afterDrain": {"waitFor": "Reboot"}}))
         .await?;

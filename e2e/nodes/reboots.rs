@@ -173,6 +173,8 @@ pub async fn a_broken_reboot_component_says_so(cluster: &Cluster) -> Result<()> 
     cluster.install(&format!("--values {STATE}/tmp/values.json")).await?;
     says(cluster, "the sentinel command has failed with exit code 127", &["n1"]).await?;
 
+    let label = r"jsonpath={.metadata.labels.drainplan\.dev/reboot-required}";
+    cluster.sh(&format!("kubectl wait node/n2 --for='{label}' --timeout=3m")).await?;
     cluster.plan("reboot", json!({"nodes": {"names": ["n2"]}, "afterDrain": {"waitFor": "Reboot"}})).await?;
     says(cluster, "the reboot command has failed with exit code 3: inhibited", &["n1", "n2"]).await?;
 

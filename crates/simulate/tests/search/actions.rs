@@ -9,7 +9,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use serde_json::json;
 
 use crate::promises;
-use crate::setups::{Kind, Setup, UPGRADE, VERSION, condition, gpus, plan};
+use crate::setups::{Kind, OWN_LABEL, Setup, UPGRADE, VERSION, condition, gpus, plan};
 use crate::state::{Actor, COMMAND, Power, RETRY, Shared, State, Target, Write};
 
 /// All claims must have ended after so many deadlines.
@@ -262,7 +262,7 @@ fn agent_step(setup: &Setup, state: &State, index: usize) -> Step {
 /// Decides as a simple tool of a user does, on a machine that needs one reboot.
 fn own_tool(node: &Node, plan: Option<&DrainPlan>, needs_reboot: bool) -> Step {
     let awaits_reboot = plan.is_some_and(|plan| plan.spec.wait_for() == WaitFor::Reboot);
-    match (needs_reboot, node.labels.get(names::REBOOT_REQUIRED).is_some()) {
+    match (needs_reboot, node.labels.get(OWN_LABEL).is_some()) {
         (true, false) => Step::Label(true),
         (true, true) if has_drained_label(node) && awaits_reboot => Step::Reboot,
         (false, true) if Claim::on(node).is_none() => Step::Label(false),
@@ -273,11 +273,7 @@ fn own_tool(node: &Node, plan: Option<&DrainPlan>, needs_reboot: bool) -> Step {
 fn run_agent(setup: &Setup, state: &mut State, index: usize) {
     match agent_step(setup, state, index) {
         Step::Wait => {}
-        Step::Label(wanted) => {
-            state.edit_node(index, |node| {
-                node.labels = node.labels.with(names::REBOOT_REQUIRED, wanted.then_some("true"));
-            });
-        }
+        Step::Label(wanted) => state.edit_node(index, |node| setup.kind.label(node, wanted)),
         Step::Record(record) => {
             promises::reboot_asked(state, index);
             state

@@ -12,6 +12,8 @@ pub const DISKS: &str = "disks";
 /// The plan whose update is bad, and its version.
 pub const UPGRADE: &str = "upgrade";
 pub const VERSION: &str = "v1.37.3";
+/// The label with which a tool of the user asks for a reboot.
+pub const OWN_LABEL: &str = "example.com/new-kernel";
 
 /// What is special about the machines.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,6 +39,15 @@ impl Kind {
     /// A crash that can come at any time multiplies the states, so it counts as the second disturbance.
     pub fn disturbances(self, wanted: u8) -> u8 {
         if self == Self::KernelLosesDevices && wanted > 1 { wanted - 1 } else { wanted }
+    }
+
+    /// Says on a node whether its machine needs a reboot. The reboot component also signs the node.
+    pub fn label(self, node: &mut Node, needs_reboot: bool) {
+        let key = if self == Self::OwnTool { OWN_LABEL } else { names::REBOOT_REQUIRED };
+        node.labels = node.labels.with(key, needs_reboot.then_some("true"));
+        if self != Self::OwnTool {
+            node.annotations.insert(names::REBOOT_AGENT.into(), "".into());
+        }
     }
 
     pub fn has_bad_kernel(self) -> bool {
@@ -78,7 +89,11 @@ pub fn all() -> Vec<Setup> {
         ("two plans reboot a node", Kind::Healthy, [once(), weekly()]),
         ("weekly reboots and a drain", Kind::Healthy, [weekly(), drain_first.clone()]),
         ("a Job reboots a node", Kind::Healthy, [job, weekly()]),
-        ("a tool of the user", Kind::OwnTool, [once(), weekly()]),
+        (
+            "a tool of the user",
+            Kind::OwnTool,
+            [once(), ("weekly", standing(json!({"label": OWN_LABEL}), &reboot))],
+        ),
         ("a failing disk and a reboot", Kind::FailingDisk, [disks(), once()]),
         (
             "a failing disk and its repair",
@@ -108,7 +123,9 @@ impl Setup {
         let mut state = State::default();
         for (index, name) in names.iter().enumerate() {
             let (mut node, needs_reboot) = (self.node(name), index < needing);
-            node.labels = node.labels.with(names::REBOOT_REQUIRED, needs_reboot.then_some("true"));
+            if needs_reboot {
+                self.kind.label(&mut node, true);
+            }
             state.nodes.push(Shared::new(node));
             state.machines.push(Machine {
                 needs_reboot,

@@ -1,11 +1,20 @@
 //! Can the maintenance of the plan be done on this node at all? Otherwise its drain would be in vain.
 
-use crate::api::NodeReason;
-use crate::cluster::Node;
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::{JobStep, NodeReason, NodeSignal, WaitFor, compose, names};
+use crate::cluster::{Cluster, Node};
+use crate::planner::agent;
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::messages;
+use crate::planner::health::comparison::is_healthy;
+use crate::planner::messages::{self, remedies};
+use crate::planner::needs::selection::shows;
+use crate::planner::stored::claims::Claim;
+
+/// How long a pod of the reboot component may take to start.
+const STARTING: SignedDuration = SignedDuration::from_mins(2);
 
 pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     not_ready(draft, node)
@@ -57,4 +66,63 @@ fn skips_minor(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<
     let message =
         messages::skips_minor(target, &node.kubelet_version, &target.skipped_minor(&node.kubelet_version)?);
     Some(Hold::new(NodeReason::Blocked, Scope::Unavailable, Ends::ByChange, message))
+}
+
+/// Holds a node whose reboot the component would decline. A preflight does not ask this: the machine may need a reboot when its run comes.
+pub fn needs_no_reboot(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    let spec = &draft.plan.spec;
+    // A plan that selects by the label takes a node without that label only to check it after a failure.
+    let takes_any_node = !spec.always_reboots() && !draft.plan.reboots_if_required();
+    let is_declined = takes_any_node
+        && node.annotations.contains_key(names::REBOOT_AGENT)
+        && node.labels.get(names::REBOOT_REQUIRED).is_none()
+        && relies_on_component(draft, ctx, node)
+        && has_agent(ctx.cluster, node, ctx.now);
+    // A failed node that is still broken must not count as done.
+    let failure = ctx.found.failures.get(&node.name);
+    (is_declined && failure.is_none_or(|it| is_healthy(ctx, spec, node, it.baseline.clone()))).then(|| {
+        let message =
+            "the machine needs no reboot, so the plan leaves it alone (afterDrain.reboot: IfRequired)";
+        Hold::new(NodeReason::UpToDate, Scope::Unavailable, Ends::Never, message)
+    })
+}
+
+/// Holds a node on which the reboot component does not work. A preflight has the warning `NoRebootAgent` instead.
+pub fn lacks_component(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    (relies_on_component(draft, ctx, node) && !has_agent(ctx.cluster, node, ctx.now)).then(|| {
+        let message = compose!("the reboot component does not work on this node, so nothing would reboot it")
+            .with(remedies::check_reboot_component());
+        // A pod of the component is also down for a moment when it is replaced.
+        Hold::new(NodeReason::Blocked, Scope::Unavailable, Ends::Uncertain, message)
+    })
+}
+
+/// Whether the drain of a node is only for a reboot that the plan expects from the reboot component.
+///
+/// A node with a fault is drained for its own sake. Another signal may announce that a cloud reboots the machine.
+fn relies_on_component(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    let spec = &draft.plan.spec;
+    if spec.wait_for() != WaitFor::Reboot || spec.job(JobStep::Maintenance).is_some() {
+        return false;
+    }
+    let mut signals = spec.nodes.when.iter().filter(|signal| shows(node, signal));
+    if spec.always_reboots() {
+        return !signals.any(NodeSignal::is_fault);
+    }
+    signals.all(|signal| signal.label.as_deref() == Some(names::REBOOT_REQUIRED))
+        && (draft.plan.reboots_if_required() || agent::has_component(ctx.cluster, node))
+}
+
+/// Whether the agent of a node works, or is starting. Its sign outlasts its pod, so it counts only while that pod is Ready.
+#[must_use]
+pub fn has_agent(cluster: &Cluster, node: &Node, now: Timestamp) -> bool {
+    let sign = node.annotations.get(names::REBOOT_AGENT);
+    if sign.is_some_and(|pod| pod.is_empty() || Claim::on(node).is_some()) {
+        return true;
+    }
+    cluster.pods_on(&node.name).any(|pod| {
+        let is_new = pod.created.is_some_and(|at| now.duration_since(at) < STARTING);
+        let is_starting = is_new && agent::is_component(pod);
+        is_starting || (sign == Some(&pod.name) && (pod.ready || pod.terminating()))
+    })
 }

@@ -21,7 +21,7 @@ pub enum Next {
     /// It stays cordoned, because its fault has outlasted a maintenance, or has come back.
     KeepOut(String),
     Fail(NodeReason, Message),
-    /// Its Node object is gone, or somebody else has cordoned it.
+    /// Its Node object is gone, or somebody else has cordoned it. A machine that needs no reboot is done instead.
     Skip(NodeReason, Message),
     /// It is Pending again.
     Requeue(Requeue),
@@ -61,6 +61,9 @@ pub fn apply(plan: &mut PlanState, name: &Text, mut node: NodeState, next: Next,
         Next::UpToDate(message) => (NodePhase::Done, None, Some(NodeReason::UpToDate), Some(message.into())),
         Next::KeepOut(message) => {
             (NodePhase::Done, None, Some(NodeReason::SignalReturned), Some(message.into()))
+        }
+        Next::Skip(reason @ NodeReason::UpToDate, message) => {
+            (NodePhase::Done, None, Some(reason), Some(message))
         }
         Next::Skip(reason, message) => (NodePhase::Skipped, None, Some(reason), Some(message)),
         Next::Requeue(why) => {

@@ -13,6 +13,11 @@ pub fn weekly_spec(changes: &Value) -> Value {
     spec
 }
 
+/// Returns the changes for a plan that reboots these nodes, whether they need that or not.
+pub fn reboot_of(names: &[&str]) -> Value {
+    json!({"nodes": {"selector": null, "names": names}, "afterDrain": {"waitFor": "Reboot", "reboot": "Always"}})
+}
+
 /// Returns three nodes with GPUs. The plan has ordered the reboot of `a`.
 pub fn weekly(changes: &Value) -> World {
     let mut world = fleet(&["a", "b", "c"], "Reboot", &weekly_spec(changes));
@@ -46,8 +51,19 @@ fn remove_maintenance(plan: &mut DrainPlan) {
 }
 
 impl World {
-    pub fn require_reboot(&mut self, node: &str) {
+    /// Does what the reboot component does for a machine that needs a reboot.
+    pub fn label_for_reboot(&mut self, node: &str) {
         self.add_label(node, names::REBOOT_REQUIRED, "true");
+        self.set_node(node, |node| _ = node.annotations.entry(names::REBOOT_AGENT.into()).or_default());
+    }
+
+    /// Without the sign of the component, nothing proves that a requested reboot has not begun.
+    pub fn remove_component(&mut self, node: &str) {
+        self.change(node, |node| _ = node.annotations.remove(names::REBOOT_AGENT));
+    }
+
+    pub fn require_reboot(&mut self, node: &str) {
+        self.label_for_reboot(node);
         self.run(None);
     }
 
@@ -70,10 +86,7 @@ impl World {
     }
 
     pub fn retry(&mut self) {
-        self.apply(
-            "retry",
-            &json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": {"waitFor": "Reboot"}}),
-        );
+        self.apply("retry", &reboot_of(&["a"]));
     }
 
     #[track_caller]
@@ -143,7 +156,7 @@ fn the_record_follows_the_work_and_has_the_versions() {
 #[test]
 fn a_node_that_is_empty_gets_no_order_and_does_not_fail() {
     let mut world = watched().service("web", &["b"], None);
-    world.add_label("b", names::REBOOT_REQUIRED, "true");
+    world.label_for_reboot("b");
     while world.evicted.is_empty() {
         world.step();
     }
@@ -397,8 +410,7 @@ fn an_uncordon_accepts_only_the_problem_that_was_known() {
 fn a_second_order_does_not_hide_a_late_crash() {
     for (gpus, pool) in [(4, "workers"), (0, "workers"), (0, "other")] {
         let mut world = watched();
-        let again = json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": {"waitFor": "Reboot"}});
-        world.apply("again", &again);
+        world.apply("again", &reboot_of(&["a"]));
         assert!(world.announced("a"));
         world.edit_plan("p", |plan| {
             plan.spec.pace.as_mut().unwrap().max_concurrent_nodes = Some(IntOrPercent::Int(2));
@@ -445,7 +457,7 @@ fn a_watched_node_uses_a_slot_while_another_plan_reboots_it() {
 #[test]
 fn an_edit_between_a_failure_and_its_release_ends_no_watch() {
     let mut world = watched();
-    let after_drain = json!({"waitFor": "Reboot", "leaveLoadBalancers": "30s"});
+    let after_drain = json!({"waitFor": "Reboot", "reboot": "Always", "leaveLoadBalancers": "30s"});
     world.apply("again", &json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": after_drain}));
     world.edit_plan("again", |plan| {
         remove_maintenance(plan);

@@ -20,7 +20,7 @@ fn with_placement(placement: Placement, prepare: impl FnOnce(&mut World)) -> Wor
     for (number, name) in NODES.into_iter().enumerate() {
         world.add_label(name, "disk", "ssd");
         world.add_label(name, "rack", "7");
-        world.add_label(name, names::REBOOT_REQUIRED, "true");
+        world.label_for_reboot(name);
         world.set_pod(&format!("web-{number}"), |pod| pod.placement.clone_from(&placement));
     }
     prepare(&mut world);

@@ -75,10 +75,7 @@ fn work_during_the_watch_does_not_ask_for_an_accepted_loss_again() {
     boot_with(&mut world, "a", size(10, 10));
     assert!(world.accept_all()[0].1.contains("the same loss on the other nodes"));
     boot_with(&mut world, "b", size(10, 10));
-    world.apply(
-        "again",
-        &json!({"nodes": {"selector": null, "names": ["b"]}, "afterDrain": {"waitFor": "Reboot"}}),
-    );
+    world.apply("again", &bad_updates::reboot_of(&["b"]));
     boot_with(&mut world, "b", size(10, 10));
     assert_eq!(world.phase("again"), PlanPhase::Completed);
 }

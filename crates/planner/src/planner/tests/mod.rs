@@ -56,6 +56,7 @@ mod pending_taint;
 mod permissions;
 mod predictions;
 mod preflight;
+mod reboot_component;
 mod recovery;
 mod rehearsal;
 mod rehearsed_gates;

@@ -27,7 +27,7 @@ fn a_lock_at_the_deadline_fails_only_the_drain() {
 
 #[test]
 fn the_rehearsal_counts_on_the_retry_of_an_unfinished_node() {
-    let mut world = weekly(&json!({}));
+    let mut world = with_own_tool();
     world.settings.rehearses = true;
     for is_suspended in [true, false] {
         world.edit_plan("p", |plan| plan.spec.suspend = is_suspended);
@@ -96,10 +96,20 @@ fn a_job_is_withdrawn_in_its_last_minute_and_only_a_proof_lifts_the_cordon() {
     }
 }
 
+/// Returns a weekly plan whose nodes a tool of the user labels and reboots. `a` has its request.
+fn with_own_tool() -> World {
+    let mut world = weekly(&json!({"nodes": {"when": [{"label": "new-kernel"}]}}));
+    world.remove_component("a");
+    world.add_label("a", "new-kernel", "true");
+    world.run(None);
+    world
+}
+
 /// apt hangs on `a`, and the plan is paused beyond its deadline.
 fn paused_during_a_lock(has_component: bool) -> World {
-    let mut world = weekly(&json!({}));
+    let mut world = if has_component { weekly(&json!({})) } else { with_own_tool() };
     world.require_reboot("b");
+    world.add_label("b", "new-kernel", "true");
     if has_component {
         world.change("a", |node| _ = node.annotations.insert(names::REBOOT_AGENT.into(), "agent-a".into()));
     }

@@ -43,6 +43,7 @@ fn until(world: &mut World, minute: i64) {
 #[test]
 fn a_boot_by_hand_during_a_long_pause_is_watched() {
     let mut world = weekly_reboot(&json!({}));
+    world.remove_component("a");
     until(&mut world, 2);
     world.change_spec(|spec| spec.suspend = true);
     until(&mut world, 30);
@@ -128,6 +129,7 @@ fn a_slow_boot_into_the_new_kernel_begins_a_recovery() {
 #[test]
 fn a_plan_that_is_stopped_and_deleted_leaves_its_reboot_unfinished() {
     let mut world = weekly_reboot(&json!({"repeat": "Once"}));
+    world.remove_component("a");
     until(&mut world, 2);
     world.change_spec(|spec| spec.suspend = true);
     until(&mut world, 5);

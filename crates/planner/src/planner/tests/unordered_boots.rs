@@ -159,6 +159,7 @@ fn the_boot_for_which_an_accepted_node_stays_cordoned_ends_that_cordon() {
 /// The plan was paused with an order on `a`, until that order had ended.
 fn paused(changes: &Value) -> World {
     let mut world = ordered(changes);
+    world.remove_component("a");
     suspend(&mut world, true);
     world.after(2 * 3600);
     world.after(2 * 3600);

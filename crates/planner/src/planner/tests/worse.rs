@@ -94,10 +94,8 @@ fn no_worse_node_holds_the_reboot_of_a_worse_node() {
     world.maintain("b");
     world.crash("agent-a");
     world.crash("agent-b");
-    world.apply(
-        "now",
-        &json!({"nodes": {"selector": null, "names": ["c", "a"]}, "afterDrain": {"waitFor": "Reboot"}}),
-    );
+    world.set_node("c", |node| _ = node.annotations.insert(names::REBOOT_AGENT.into(), "".into()));
+    world.apply("now", &bad_updates::reboot_of(&["c", "a"]));
     assert!(world.announced("a") && !world.cordoned("c"));
 }
 

@@ -1,16 +1,10 @@
 //! Would anything label and reboot the nodes of a plan? If not, the plan would wait for ever, and look healthy.
 
-use jiff::{SignedDuration, Timestamp};
-
 use crate::api::{DrainPlan, DrainPlanSpec, JobStep, Problem, WaitFor, WarningReason, names};
-use crate::cluster::{Cluster, Node, Text};
-use crate::planner::agent;
+use crate::cluster::{Cluster, Text};
 use crate::planner::context::Context;
+pub use crate::planner::gates::maintainable::has_agent;
 use crate::planner::messages;
-use crate::planner::stored::claims::Claim;
-
-/// How long a pod of the component may take to start.
-const STARTING: SignedDuration = SignedDuration::from_mins(2);
 
 /// Returns the warnings about a plan with these nodes.
 pub fn problems(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<Problem> {
@@ -89,20 +83,6 @@ fn unserved_architecture<'a>(ctx: &Context<'a>, nodes: &[&Text]) -> Option<&'a T
 fn labels(spec: &DrainPlanSpec) -> impl Iterator<Item = &str> {
     let selected = spec.nodes.selector.iter().flat_map(|selector| selector.match_labels.keys());
     spec.nodes.when.iter().filter_map(|signal| signal.label.as_ref()).chain(selected).map(String::as_str)
-}
-
-/// Whether the agent of a node works, or is starting. Its sign outlasts its pod, so it counts only while that pod is Ready.
-#[must_use]
-pub fn has_agent(cluster: &Cluster, node: &Node, now: Timestamp) -> bool {
-    let sign = node.annotations.get(names::REBOOT_AGENT);
-    if sign.is_some_and(|pod| pod.is_empty() || Claim::on(node).is_some()) {
-        return true;
-    }
-    cluster.pods_on(&node.name).any(|pod| {
-        let is_new = pod.created.is_some_and(|at| now.duration_since(at) < STARTING);
-        let is_starting = is_new && agent::is_component(pod);
-        is_starting || (sign == Some(&pod.name) && (pod.ready || pod.terminating()))
-    })
 }
 
 /// Whether a tool of the user has shown that it follows the orders of the plan.

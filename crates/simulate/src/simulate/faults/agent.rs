@@ -72,6 +72,7 @@ pub(super) fn look(world: &mut WorldState, name: &Text) {
         world.store.edit_node(name, |node| match &step {
             Step::Label(wanted) => {
                 node.labels = node.labels.with(names::REBOOT_REQUIRED, wanted.then_some("true"));
+                node.annotations.entry(names::REBOOT_AGENT.into()).or_default();
             }
             Step::Record(record) => {
                 _ = node.annotations.insert(names::REBOOTING.into(), record.as_str().into());
