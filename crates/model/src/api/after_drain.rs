@@ -53,6 +53,10 @@ pub struct AfterDrain {
     /// default is Uncordon.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub then: Option<Then>,
+    /// Whether a forecast has removed `jobs.maintenance` from its copy of the plan, and does the work of that Job itself.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub has_simulated_job: bool,
 }
 
 impl AfterDrain {

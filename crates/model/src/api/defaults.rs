@@ -202,7 +202,7 @@ impl DrainPlanSpec {
     #[must_use]
     pub fn has_routine_work(&self) -> bool {
         let when = &self.nodes.when;
-        (self.awaits_restart() || self.job(JobStep::Maintenance).is_some())
+        (self.awaits_restart() || self.is_maintained_by_job())
             && (when.is_empty() || when.iter().any(|signal| !signal.is_fault()))
     }
 
@@ -252,6 +252,13 @@ impl DrainPlanSpec {
             JobStep::Maintenance => jobs.maintenance.as_deref(),
             JobStep::AfterReturn => jobs.after_return.as_deref(),
         }
+    }
+
+    /// Whether a Job does the maintenance, or a forecast in its place.
+    #[must_use]
+    pub fn is_maintained_by_job(&self) -> bool {
+        self.job(JobStep::Maintenance).is_some()
+            || self.after_drain.as_ref().is_some_and(|after| after.has_simulated_job)
     }
 
     /// Whether an empty node has the phase Maintenance: the plan waits for others, or for a Job.

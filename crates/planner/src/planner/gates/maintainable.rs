@@ -2,7 +2,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{JobStep, NodeReason, NodeSignal, WaitFor, compose, names};
+use crate::api::{NodeReason, NodeSignal, WaitFor, compose, names};
 use crate::cluster::{Cluster, Node};
 use crate::planner::agent;
 use crate::planner::context::Context;
@@ -102,7 +102,7 @@ pub fn lacks_component(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) ->
 /// A node with a fault is drained for its own sake. Another signal may announce that a cloud reboots the machine.
 fn relies_on_component(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
     let spec = &draft.plan.spec;
-    if spec.wait_for() != WaitFor::Reboot || spec.job(JobStep::Maintenance).is_some() {
+    if spec.wait_for() != WaitFor::Reboot || spec.is_maintained_by_job() {
         return false;
     }
     let mut signals = spec.nodes.when.iter().filter(|signal| shows(node, signal));
