@@ -352,6 +352,7 @@ async fn finish_chart_plan(env: &CaseEnv) -> Result<()> {
     }
 
     label(env, name, names::REBOOT_REQUIRED, None).await?;
+    env.annotate_node(second, names::REBOOT_AGENT, Some("")).await?;
     answers(env, &format!("resume {name} --accept --yes"), 0, &["it is uncordoned"]).await?;
     boot(env, second).await?;
     label(env, second, names::REBOOT_REQUIRED, None).await?;

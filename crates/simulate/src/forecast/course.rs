@@ -306,8 +306,11 @@ fn why_it_does_not_end(status: &DrainPlanStatus) -> Option<String> {
 
 /// Treats the Job of a maintenance as somebody who works on the node and releases it. The other Jobs take no time.
 fn replace_jobs(plan: &mut DrainPlan) {
-    if plan.spec.job(JobStep::Maintenance).is_some() && plan.spec.wait_for() == WaitFor::Nothing {
-        plan.spec.after_drain.get_or_insert_default().wait_for = Some(WaitFor::Release);
+    if plan.spec.job(JobStep::Maintenance).is_some() {
+        if plan.spec.wait_for() == WaitFor::Nothing {
+            plan.spec.after_drain.get_or_insert_default().wait_for = Some(WaitFor::Release);
+        }
+        plan.spec.after_drain.get_or_insert_default().has_simulated_job = true;
     }
     plan.spec.jobs = None;
     plan.status.iter_mut().for_each(|status| status.jobs.clear());

@@ -164,7 +164,7 @@ pub fn no_canary_passed(nodes: &[String]) -> String {
 /// The same, while a person can still let the plan go on.
 pub fn canaries_lost(nodes: &[String]) -> String {
     format!(
-        "{}; stop what deletes them, and change the spec to try again, or remove pace.canary",
+        "{}; stop what deletes them, and change the spec to try again, or set pace.canary.nodes: 0",
         no_canary_passed(nodes)
     )
 }

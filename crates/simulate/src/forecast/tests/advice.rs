@@ -147,3 +147,14 @@ fn no_number_of_nodes_is_tried_that_the_reboots_alone_rule_out() {
     tried.retain(|progress| progress.starts_with("trying"));
     assert_eq!(tried, ["trying 8 nodes at once"]);
 }
+
+#[test]
+fn a_job_needs_no_reboot_component_and_has_its_canary() {
+    for after_drain in [json!({"waitFor": "Reboot", "reboot": "Always"}), json!({"then": "Uncordon"})] {
+        let spec = json!({"nodes": {"names": ["a", "b"]}, "pace": {"maxConcurrentNodes": 2},
+            "jobs": {"maintenance": "update"}, "afterDrain": after_drain});
+        let forecast = forecast(&Objects::nodes(&["a", "b", "spare"]).ask(&spec)).unwrap();
+        let mut waits = forecast.nodes.iter().flat_map(|node| &node.waits);
+        assert!(waits.any(|wait| wait.reason == "AwaitingCanary"), "{forecast:#?}");
+    }
+}

@@ -96,7 +96,8 @@ fn next(draft: &PlanDraft<'_>) -> Option<Problem> {
     if draft.plan.spec.suspend || draft.is_preflight() || kured::why_held(draft).is_some() {
         return None;
     }
-    let Some((node, hold)) = draft.next_hold() else {
+    // A plan that ends waits only for its last Job.
+    let Some((node, hold)) = draft.next_hold().filter(|_| draft.findings.hooks.last_job.is_none()) else {
         let canary = draft.findings.canary.as_ref().map(|why| messages::awaiting_canary(&[], Some(why)));
         let new_node =
             if draft.findings.stalled.is_none() { draft.findings.new_nodes.awaited.clone() } else { None };
