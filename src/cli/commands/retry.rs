@@ -285,8 +285,16 @@ async fn nodes(
     let unstarted = selected
         .into_iter()
         .filter(|name| has_pending && existing.contains(name) && !has_ended(name) && is_due(name));
-    let unstarted = unstarted.filter(|name| !failed.contains(name)).collect();
+    // The new plan names its nodes, so it would take a cordoned one that this plan leaves alone.
+    let skipped = if plan.spec.skips_cordoned() { cordoned(live).await? } else { BTreeSet::new() };
+    let unstarted = unstarted.filter(|name| !failed.contains(name) && !skipped.contains(name)).collect();
     Ok((failed, unstarted))
+}
+
+async fn cordoned(live: &Live) -> anyhow::Result<BTreeSet<String>> {
+    let only_cordoned = ListParams::default().fields("spec.unschedulable=true");
+    let nodes = Api::<Node>::all(live.reader()).list_metadata(&only_cordoned).await;
+    Ok(nodes.context("cannot list the nodes")?.iter().map(kube::ResourceExt::name_any).collect())
 }
 
 /// Whether an operator has not reacted on a node. Such nodes go last, because they would hold the others again.
