@@ -11,7 +11,7 @@ rules:
   verbs: [get]
 - apiGroups: [batch]
   resources: [jobs]
-  # patch: start a Job, and let it expire when the plan has its result. delete: end a Job at its deadline.
+  # patch: start a Job, and let it expire when the plan has its result. delete: end a Job at its deadline, unless it may be changing a machine.
   verbs: [get, create, patch, delete]
 # Set activeDeadlineSeconds on a pod whose containers never start, so that its node can be uncordoned. This rule is optional.
 - apiGroups: [""]

@@ -207,7 +207,7 @@ reasons! {
         /// A Job for this node or for an earlier one has not ended, or its template cannot be read. See
         /// docs/guides/maintenance.md#run-jobs.
         AwaitingJob,
-        /// The canaries have not stayed healthy for pace.canary.soak yet.
+        /// The canaries are not back yet, or have not stayed healthy for pace.canary.soak.
         AwaitingCanary,
         /// In an upgrade the control-plane nodes go first.
         AwaitingControlPlane,
@@ -221,11 +221,12 @@ reasons! {
         AwaitingSignal,
         /// The node is not Ready, so nobody can reboot or upgrade it.
         NodeNotReady,
-        /// A pod on the node can never be evicted, its operator did not move it in time, or a Job of the plan cannot run there.
+        /// A pod on the node can never be evicted, its operator did not move it in time, a Job of the plan cannot run there, or the
+        /// reboot component does not work there.
         Blocked,
         /// The node is not started, because it needs an operator that has not reacted on two other nodes.
         NotTried,
-        /// Another plan works on the node, or another tool is removing it.
+        /// Another plan or its Job works on the node, or another tool is removing it.
         ClaimedByOther,
         /// Somebody else has cordoned the node, and nodes.whenCordoned is Skip.
         CordonedByOther,
@@ -257,8 +258,8 @@ reasons! {
         /// The node has reached its deadline, and the plan deletes the remaining pods (`onNodeTimeout: DeletePods`). See
         /// docs/reference/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
         DeletingPods,
-        /// The kubelet already had `afterDrain.kubeletVersion` or a newer version, or a retry has found no work. A dry run lists
-        /// the node as `Pending`. See docs/guides/maintenance.md#upgrade-to-a-version.
+        /// The kubelet already had `afterDrain.kubeletVersion` or a newer version, the machine needed no reboot, or a retry has
+        /// found no work. A dry run lists the node as `Pending`. See docs/guides/maintenance.md#upgrade-to-a-version.
         UpToDate,
         /// The fault of the node has come back within 24 hours of its repair. See
         /// docs/reference/standing-plans.md#no-node-is-repaired-in-a-loop.

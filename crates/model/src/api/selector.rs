@@ -48,7 +48,7 @@ pub struct Nodes {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_none: Option<WhenNone>,
     /// What to do with a node that somebody else has cordoned, for example for a repair. Default: Drain; Skip with repeat:
-    /// WhenNeeded.
+    /// WhenNeeded, and in a plan with a maintenance and a selector.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_cordoned: Option<WhenCordoned>,
     /// Whether `kubectl drainplan drain --selector` has found the names, so that no person has named these nodes.

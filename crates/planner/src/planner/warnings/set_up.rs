@@ -3,7 +3,7 @@
 use crate::api::{DrainPlan, DrainPlanSpec, JobStep, Problem, WaitFor, WarningReason, names};
 use crate::cluster::{Cluster, Text};
 use crate::planner::context::Context;
-pub use crate::planner::gates::maintainable::has_agent;
+use crate::planner::gates::maintainable::has_agent;
 use crate::planner::messages;
 
 /// Returns the warnings about a plan with these nodes.
