@@ -191,7 +191,8 @@ fn node_size(node: &NodeStatus) -> usize {
             let devices: usize = maintenance.devices.keys().map(|name| name.len() + 24).sum();
             let taints = admission::size_of_texts(maintenance.taints.as_deref().unwrap_or_default());
             let labels = admission::size_of_labels(&maintenance.labels);
-            NODE + daemon_pods::size(&maintenance.node_pods) + devices + taints + labels
+            let awaited = (UID + 8) * maintenance.awaited_pods.len();
+            NODE + daemon_pods::size(&maintenance.node_pods) + devices + taints + labels + awaited
         })
         + node.longest_wait.as_ref().map_or(0, |wait| POD + wait.budget.as_ref().map_or(0, String::len))
         + node.name.len()
