@@ -13,7 +13,7 @@ use crate::planner::draft::plan::PlanDraft;
 use crate::planner::health::comparison::Health;
 use crate::planner::maintenance::marks::failed_spec;
 use crate::planner::maintenance::record::{Failure, FailureKind, MAX_CAUSE, NodeRecord, QUIET};
-use crate::planner::maintenance::stop::{Prospect, WayOut, has_routine_work};
+use crate::planner::maintenance::stop::{Prospect, WayOut};
 use crate::planner::messages::remedies::Rollback;
 use crate::planner::messages::{self, remedies};
 use crate::planner::needs::selection::{fault_on, selects};
@@ -79,7 +79,7 @@ pub fn is_concerned(plan: &DrainPlan, node: &Node, record: Option<&NodeRecord>, 
     // The maintenance may have removed the label by which its plan has selected the node.
     let has_worked_on_it =
         record.zip(plan.metadata.name.as_ref()).is_some_and(|(it, name)| it.has_work_of(name));
-    has_routine_work(spec) && (selects(&spec.nodes, node) || has_worked_on_it) && !is_ignored
+    spec.has_routine_work() && (selects(&spec.nodes, node) || has_worked_on_it) && !is_ignored
 }
 
 /// Whether a failure stops a plan.

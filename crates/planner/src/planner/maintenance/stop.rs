@@ -26,11 +26,6 @@ pub enum Prospect {
     NeedsPerson,
 }
 
-/// Whether a plan reboots, upgrades or runs a maintenance Job on nodes that have no fault.
-pub fn has_routine_work(spec: &DrainPlanSpec) -> bool {
-    spec.has_routine_work()
-}
-
 impl Failure {
     /// Whether it stops a plan. `is_concerned` is told whether only pods and devices were broken, and says whether the routine work
     /// of that plan could do the same to other nodes.

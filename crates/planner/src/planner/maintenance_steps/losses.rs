@@ -10,7 +10,6 @@ use crate::api::{NodePhase, WaitFor, WorseNode};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::maintenance::request;
-use crate::planner::maintenance::stop::has_routine_work;
 use crate::planner::node_step::step::Step;
 use crate::planner::stored::plan_state::{KnownPlan, PlanState};
 use crate::planner::stored::seconds::as_stored;
@@ -70,7 +69,7 @@ pub fn lose_in_maintenance(known: &KnownPlan, ctx: &Context<'_>, name: &Text, pl
     let stored = &state.maintenance;
     let was_worse = stored.well_since.is_none()
         && (stored.ordered == Some(WaitFor::Reboot) || stored.ready_since.is_some());
-    if was_worse && has_routine_work(&known.plan.spec) {
+    if was_worse && known.plan.spec.has_routine_work() {
         let ordered_at = state.drained_at.unwrap_or(ctx.now);
         let node =
             new_entry(name, &state.uid, ordered_at, known.state.last_success.filter(|at| *at < ordered_at));

@@ -3,7 +3,6 @@
 use crate::api::words::{count, list, plural};
 use crate::api::{DrainPlan, Message, Problem, Remedy, WaitFor, compose, names};
 use crate::cluster::{Cluster, Node, Text};
-use crate::planner::maintenance::stop::has_routine_work;
 use crate::planner::messages::remedies;
 use crate::planner::needs::selection::{selects, shows};
 
@@ -57,7 +56,7 @@ fn is_for_reboots(plan: &DrainPlan) -> bool {
     let spec = &plan.spec;
     let has_label =
         spec.nodes.when.iter().any(|signal| signal.label.as_deref() == Some(names::REBOOT_REQUIRED));
-    let has_work = (spec.wait_for() == WaitFor::Reboot && has_routine_work(spec))
+    let has_work = (spec.wait_for() == WaitFor::Reboot && spec.has_routine_work())
         || (has_label && spec.has_maintenance());
     has_work && !plan.has_ended() && !spec.preflight_only && plan.metadata.deletion_timestamp.is_none()
 }

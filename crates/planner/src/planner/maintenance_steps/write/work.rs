@@ -15,7 +15,6 @@ use crate::planner::maintenance::record::{
 };
 use crate::planner::maintenance::request::{self, WorkRequest};
 use crate::planner::maintenance::status::Conclusion;
-use crate::planner::maintenance::stop::has_routine_work;
 use crate::planner::maintenance_steps::begun;
 use crate::planner::messages;
 use crate::planner::needs::selection::fault_on;
@@ -68,7 +67,7 @@ impl Work<'_> {
             plan: plan.to_owned(),
             claim: claim.to_owned(),
             kind: Some(kind),
-            routine: has_routine_work(spec) && fault_on(spec, node).is_none(),
+            routine: spec.has_routine_work() && fault_on(spec, node).is_none(),
             spec: digest(spec),
             ordered_at: as_stored(state.drained_at.unwrap_or(ctx.now)).0,
             boot_id: if kind == WaitFor::Reboot { state.boot_id.as_deref().map(short) } else { None },
