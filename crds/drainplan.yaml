@@ -798,7 +798,7 @@ spec:
                   emptyDir:
                     description: |-
                       Whether to evict all pods with emptyDir volumes, including those of future workloads. An eviction deletes the data in these
-                      volumes. To allow that only for some pods, use rules[].allow. See docs/reference/losses.md. Default: Refuse.
+                      volumes. To allow that only for some pods, use rules[].allow. See docs/reference/blocked-pods.md#data-on-the-node. Default: Refuse.
 
                       Possible enum values:
                        - `Refuse`: Do not evict these pods. They block the drain of their node.
@@ -855,7 +855,7 @@ spec:
                         allow:
                           description: |-
                             What the pods that match the rule may lose. The lists of all matching rules add up. A pod that would lose anything else blocks
-                            its node. See docs/reference/losses.md. No default.
+                            its node. See docs/reference/blocked-pods.md#data-on-the-node. No default.
                           items:
                             description: |-
                               What a pod can lose in a drain.
@@ -3282,8 +3282,8 @@ spec:
                 type: array
               surges:
                 description: |-
-                  Deployments to which an earlier release has added a replica for pods.surge. The controller takes that replica back, and
-                  then empties this list.
+                  Deployments to which an earlier release has added a replica for pods.surge. The warning ExtraReplica has the command that
+                  takes that replica back.
                 items:
                   description: A Deployment to which an earlier release has added a replica.
                   properties:
@@ -3312,15 +3312,13 @@ spec:
                       description: UID of the pod that moves.
                       type: string
                     replicas:
-                      description: >-
-                        The original number of replicas. The plan scales the Deployment back to this
-                        number.
+                      description: The original number of replicas.
                       format: int32
                       type: integer
                     scaled:
                       description: >-
                         Whether the plan has added the replica. After a failed attempt, true means that
-                        the plan still has to remove the replica.
+                        the plan had not removed the replica yet.
                       type: boolean
                     since:
                       description: >-
