@@ -71,6 +71,12 @@ fn the_printed_rule_frees_its_workload_and_no_other() {
 }
 
 #[test]
+fn the_page_of_a_forecast_has_the_rule_too() {
+    let listed = "<pre># Deployment d/metrics: /prometheus - {namespaceSelector:";
+    says("forecast --from scratch.json --nodes n1 -o html", 3, &[listed]);
+}
+
+#[test]
 fn an_upgrade_names_the_empty_dirs_that_it_deletes_and_still_succeeds() {
     let printed =
         says("forecast --from scratch.json", 0, &["would succeed", "emptyDir volumes of 2 workloads"]);

@@ -25,8 +25,7 @@ pub struct Check {
     #[schemars(length(min = 1, max = 1024))]
     pub expression: Option<String>,
     /// A PromQL query, such as up == 0. The check passes while the query returns nothing, and each of its selectors matches a
-    /// series. The controller
-    /// needs the flag --prometheus-url.
+    /// series. The controller needs the flag --prometheus-url.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 2048))]
     pub query: Option<String>,

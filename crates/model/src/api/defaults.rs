@@ -3,8 +3,9 @@
 use jiff::SignedDuration;
 
 use super::{
-    Canary, DrainPlan, DrainPlanSpec, DurationOrZero, JobStep, KubeletVersion, Method, NodeOrder,
-    OnNodeTimeout, OnWindowEnd, PlanDuration, Reboot, Repeat, Then, WaitFor, WhenCordoned, names,
+    Canary, CountsOn, DrainPlan, DrainPlanSpec, DurationOrZero, JobStep, KubeletVersion, Method, NodeFate,
+    NodeOrder, OnNodeTimeout, OnWindowEnd, PlanDuration, PodAction, PodPolicy, PodRule, Reboot, Repeat, Then,
+    Unbudgeted, WaitFor, WhenCordoned, names, replacement,
 };
 
 impl DrainPlan {
@@ -132,6 +133,30 @@ impl DrainPlanSpec {
     #[must_use]
     pub fn max_failed_nodes(&self, total: usize) -> usize {
         self.max_failed_nodes.as_ref().and_then(|limit| limit.of(total)).unwrap_or(total)
+    }
+
+    /// Returns `spec.pods`, or its defaults.
+    #[must_use]
+    pub fn pod_policy(&self) -> PodPolicy {
+        let mut policy = self.pods.clone().unwrap_or_default();
+        if !self.method().evicts {
+            policy.unbudgeted = Some(Unbudgeted::AllAtOnce);
+        }
+        policy.node_fate = if self.expects_new_nodes() {
+            NodeFate::Deleted
+        } else if self.nodes_return() || policy.is_command {
+            NodeFate::Returns
+        } else {
+            NodeFate::StaysCordoned
+        };
+        policy.counts_on = if self.may_strand_pods() || self.nodes.watches_faults() {
+            CountsOn::All
+        } else if self.nodes_return() {
+            CountsOn::Returning
+        } else {
+            CountsOn::None
+        };
+        policy
     }
 
     /// Returns how many nodes may be in progress at once when the plan selects `selected` nodes.
@@ -364,4 +389,40 @@ impl DrainPlanSpec {
         let written = self.timeouts.as_ref().and_then(|timeouts| timeouts.maintenance.clone());
         written.unwrap_or_else(|| PlanDuration::minutes(60))
     }
+}
+
+impl DrainPlanSpec {
+    /// Returns why the schema would refuse this plan for Karpenter.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn replacement_problem(&self) -> Option<&'static str> {
+        if !self.method().follows_drift {
+            return None;
+        }
+        let after_drain = self.after_drain.as_ref()?;
+        if !matches!(&self.nodes.when[..], [signal] if signal.label.as_deref() == Some(names::REPLACEMENT_REQUIRED))
+        {
+            return Some(replacement::NEEDS_LABEL);
+        }
+        let has_drain_fields = self.pods.as_ref().is_some_and(steers_evictions)
+            || self.jobs.is_some()
+            || self.on_node_timeout.is_some()
+            || self.timeouts.as_ref().is_some_and(|it| it.operator.is_some() || it.termination.is_some())
+            || self.pace.as_ref().is_some_and(|it| it.order.is_some() || it.await_capacity.is_some())
+            || after_drain.await_volumes_detached.is_some()
+            || after_drain.leave_load_balancers.is_some()
+            || after_drain.then == Some(Then::KeepCordoned);
+        has_drain_fields.then_some(replacement::NO_DRAIN_FIELDS)
+    }
+}
+
+/// Whether a policy says more than which nodes Karpenter may take.
+fn steers_evictions(pods: &PodPolicy) -> bool {
+    let keeps_pods =
+        |rule: &PodRule| matches!(rule.action, Some(PodAction::Skip | PodAction::AwaitCompletion));
+    pods.grace_period_seconds.is_some()
+        || pods.when_blocked.is_some()
+        || pods.unbudgeted.is_some()
+        || pods.unbudgeted_wait.is_some()
+        || pods.rules.iter().any(keeps_pods)
 }

@@ -5,7 +5,7 @@ use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{DrainPlanSpec, Loss, PlanDuration, PodRule};
+use super::{Loss, PlanDuration, PodRule};
 
 /// Which pods may be evicted, and how.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -171,32 +171,6 @@ pub enum Unbudgeted {
     /// does not wait for a replacement that fits on no node, unless it knows of an autoscaler.
     #[default]
     OneAtATime,
-}
-
-impl DrainPlanSpec {
-    /// Returns `spec.pods`, or its defaults.
-    #[must_use]
-    pub fn pod_policy(&self) -> PodPolicy {
-        let mut policy = self.pods.clone().unwrap_or_default();
-        if !self.method().evicts {
-            policy.unbudgeted = Some(Unbudgeted::AllAtOnce);
-        }
-        policy.node_fate = if self.expects_new_nodes() {
-            NodeFate::Deleted
-        } else if self.nodes_return() || policy.is_command {
-            NodeFate::Returns
-        } else {
-            NodeFate::StaysCordoned
-        };
-        policy.counts_on = if self.may_strand_pods() || self.nodes.watches_faults() {
-            CountsOn::All
-        } else if self.nodes_return() {
-            CountsOn::Returning
-        } else {
-            CountsOn::None
-        };
-        policy
-    }
 }
 
 impl PodPolicy {

@@ -1,6 +1,6 @@
-//! The rules of the schema for `afterDrain.waitFor: Replacement`. Plans in files get the same rules.
+//! The rules of the schema for `afterDrain.waitFor: Replacement`. `defaults.rs` applies the same rules to plans in files.
 
-use super::{DrainPlanSpec, PodAction, PodPolicy, PodRule, Then, names};
+use super::names;
 
 const IS_OTHER_PLAN: &str =
     "!has(self.afterDrain) || !has(self.afterDrain.waitFor) || self.afterDrain.waitFor != 'Replacement'";
@@ -31,40 +31,4 @@ pub(super) fn has_no_drain_fields() -> String {
          has(self.afterDrain.awaitVolumesDetached) || has(self.afterDrain.leaveLoadBalancers) || \
          (has(self.afterDrain.then) && self.afterDrain.then == 'KeepCordoned'))"
     )
-}
-
-impl DrainPlanSpec {
-    /// Returns why the schema would refuse this plan for Karpenter.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn replacement_problem(&self) -> Option<&'static str> {
-        if !self.method().follows_drift {
-            return None;
-        }
-        let after_drain = self.after_drain.as_ref()?;
-        if !matches!(&self.nodes.when[..], [signal] if signal.label.as_deref() == Some(names::REPLACEMENT_REQUIRED))
-        {
-            return Some(NEEDS_LABEL);
-        }
-        let has_drain_fields = self.pods.as_ref().is_some_and(steers_evictions)
-            || self.jobs.is_some()
-            || self.on_node_timeout.is_some()
-            || self.timeouts.as_ref().is_some_and(|it| it.operator.is_some() || it.termination.is_some())
-            || self.pace.as_ref().is_some_and(|it| it.order.is_some() || it.await_capacity.is_some())
-            || after_drain.await_volumes_detached.is_some()
-            || after_drain.leave_load_balancers.is_some()
-            || after_drain.then == Some(Then::KeepCordoned);
-        has_drain_fields.then_some(NO_DRAIN_FIELDS)
-    }
-}
-
-/// Whether a policy says more than which nodes Karpenter may take.
-fn steers_evictions(pods: &PodPolicy) -> bool {
-    let keeps_pods =
-        |rule: &PodRule| matches!(rule.action, Some(PodAction::Skip | PodAction::AwaitCompletion));
-    pods.grace_period_seconds.is_some()
-        || pods.when_blocked.is_some()
-        || pods.unbudgeted.is_some()
-        || pods.unbudgeted_wait.is_some()
-        || pods.rules.iter().any(keeps_pods)
 }

@@ -48,6 +48,7 @@ pub fn body(forecast: &Forecast) -> String {
         html += &idle_end(forecast, end);
     }
     html += &blocked(forecast);
+    html += &rules_to_paste(forecast);
     html += &budgets(forecast, &causes);
     if let Some(advice) = forecast.describe_pace() {
         let _ = writeln!(html, "<h2>The pace of the plan</h2>\n<p>{}</p>", escape(&advice));
@@ -235,6 +236,24 @@ fn blocked(forecast: &Forecast) -> String {
         &["Node", "Why, and what to change"],
         &rows.map(row).collect::<String>(),
     )
+}
+
+/// Returns the losses that the plan does not allow, each with the rules that would allow it.
+fn rules_to_paste(forecast: &Forecast) -> String {
+    let mut html = String::new();
+    for problem in &forecast.problems {
+        for remedy in problem.message.remedies.iter().filter(|remedy| !remedy.lines.is_empty()) {
+            let lines: Vec<String> = remedy.lines.iter().map(|line| escape(line)).collect();
+            let _ = writeln!(
+                html,
+                "<div class=\"problem\"><p>{}: {}.</p>\n<pre>{}</pre></div>",
+                escape(&problem.message.cause(usize::MAX)),
+                escape(&remedy.text),
+                lines.join("\n")
+            );
+        }
+    }
+    html
 }
 
 fn budgets(forecast: &Forecast, causes: &BTreeMap<String, usize>) -> String {
