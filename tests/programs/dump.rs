@@ -157,7 +157,7 @@ fn no_command_reads_a_dump_that_has_failed() {
         let (home, _server) = cluster("failed-dump", pages(kind, answers));
         dump(&home, &[]).fails_with("the dump has failed");
         for command in ["budgets", "doctor", "forecast", "nodes", "status", "lab"] {
-            from_dump(&home, &[command]).fails_with("write a dump again");
+            from_dump(&home, &[command]).fails_with("write it again with kubectl drainplan dump");
         }
     }
 }

@@ -128,6 +128,21 @@ impl<'t> Iterator for Documents<'t> {
     }
 }
 
+impl Document<'_> {
+    /// Says which key the document has twice in one mapping. Kubernetes silently drops the first of them.
+    pub fn duplicate_key(&self) -> Option<String> {
+        let mut options = yaml_options(self.written);
+        options.duplicate_keys = DuplicateKeyPolicy::Error;
+        let error = serde_saphyr::from_str_with_options::<Value>(self.written, options).err()?;
+        let YamlError::DuplicateMappingKey { key, location } = error else { return None };
+        let line = usize::try_from(location.line()).unwrap_or(1) + self.line - 1;
+        Some(format!(
+            "line {line} repeats the key {}, and only the last one would count; join them",
+            key.unwrap_or_default()
+        ))
+    }
+}
+
 /// Returns the length of the first YAML document: it ends before the next line that begins with `---`.
 fn yaml_length(text: &str) -> usize {
     let is_marker = |at: &usize| {

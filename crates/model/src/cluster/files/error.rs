@@ -10,7 +10,7 @@ pub enum FileError {
     #[error("{file} is larger than {limit}; {remedy}")]
     TooLarge { file: String, limit: &'static str, remedy: &'static str },
     #[error(
-        "{file}, document {document}: {problem}; correct it, or write a dump again with kubectl drainplan dump"
+        "{file}, document {document}: {problem}; correct it, or if it is a dump, write it again with kubectl drainplan dump"
     )]
     Syntax { file: String, document: usize, problem: String },
     #[error("{file} has no DrainPlan; write one with apiVersion drainplan.dev/v1alpha1")]

@@ -401,6 +401,12 @@ pub fn only_plan(file: &str, text: &str) -> Result<DrainPlan, FileError> {
     let file = file.to_owned();
     match files.notes.plans.as_slice() {
         [json] => {
+            let documents = Documents::of(&file, text).flatten();
+            if let Some(problem) =
+                documents.filter(|it| it.json.contains("\"DrainPlan\"")).find_map(|it| it.duplicate_key())
+            {
+                return Err(FileError::InvalidPlan { file, problem: serde::de::Error::custom(problem) });
+            }
             let mut fields = Vec::new();
             let mut note = |path: serde_ignored::Path<'_>| {
                 let path = path.to_string().replace(".?", "");
