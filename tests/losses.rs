@@ -71,6 +71,20 @@ fn the_printed_rule_frees_its_workload_and_no_other() {
 }
 
 #[test]
+fn a_plan_without_work_fails_its_forecast_if_its_next_run_would() {
+    says(
+        "forecast --from scratch.json -f idle.yaml",
+        3,
+        &["Its next run would fail", "d/metrics: /prometheus"],
+    );
+}
+
+#[test]
+fn rules_that_a_second_key_would_drop_are_an_error() {
+    says("forecast --from scratch.json -f twice.yaml", 1, &["line 9 repeats the key rules"]);
+}
+
+#[test]
 fn the_page_of_a_forecast_has_the_rule_too() {
     let listed = "<pre># Deployment d/metrics: /prometheus - {namespaceSelector:";
     says("forecast --from scratch.json --nodes n1 -o html", 3, &[listed]);

@@ -99,6 +99,7 @@ impl Forecast {
         };
         if is_bad(self.ends_at, self.fits_window, self.blocked_nodes())
             || self.warnings.iter().any(PlanWarning::foresees_failure)
+            || (self.nodes.is_empty() && self.problems.iter().any(Problem::is_error))
         {
             Verdict::Fails
         } else if self.describe_deletions().is_some() {

@@ -140,7 +140,8 @@ fn headline(forecast: &Forecast, wording: &Wording) -> String {
     if forecast.nodes.is_empty()
         && let Some(why) = &forecast.message
     {
-        return format!("{name} has nothing to do now: {}.", wording.sentence(why));
+        let next_run = if forecast.result == Verdict::Fails { " Its next run would fail." } else { "" };
+        return format!("{name} has nothing to do now: {}.{next_run}", wording.sentence(why));
     }
     let has_note = |reason| forecast.not_checked.iter().any(|gap| gap.reason == reason);
     let result = match blocked {
