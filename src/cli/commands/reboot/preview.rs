@@ -260,7 +260,7 @@ impl<'a> Preview<'a> {
             };
             let remedies = &mut problem.message.remedies;
             if let Some(rules) = remedies.first_mut() {
-                "add the rules that you accept to spec.pods.rules of a plan, and use its settings with --plan".clone_into(&mut rules.text);
+                rules.text += " of the plan that you name with --plan";
             }
             remedies.extend(
                 flag.map(|flag| Remedy::other(format!("or add {flag}, which allows that for all pods"))),

@@ -205,10 +205,10 @@ impl Scene {
                 ("live view in ASCII", live),
                 (if columns > 80 { "nodes -o wide" } else { "nodes" }, nodes),
             ] {
+                let is_to_paste =
+                    |line: &str| line.ends_with("--context prod") || line.trim().starts_with("- {");
                 assert!(
-                    screen
-                        .lines()
-                        .all(|line| line.chars().count() <= columns || line.ends_with("--context prod")),
+                    screen.lines().all(|line| line.chars().count() <= columns || is_to_paste(line)),
                     "{screen}"
                 );
                 write!(screens, "=== {title}, {columns} columns\n{screen}\n").unwrap();

@@ -37,10 +37,16 @@ pub fn refused(loss: Loss, workloads: usize, stays: bool, lines: Vec<String>) ->
             "the workloads that may be evicted nevertheless",
         ),
     };
-    let remedy = Remedy {
-        lines,
-        ..Remedy::edit_plan(format!("keep the rules of {which}, and add them to spec.pods.rules"))
+    let instead = match loss {
+        Loss::EmptyDir => "give data that matters a PersistentVolume. Then keep",
+        Loss::NodeData => {
+            "move data that matters to volumes that other nodes can use, or for a reboot tie its pod to the node with a nodeSelector \
+             for kubernetes.io/hostname. Then keep"
+        }
+        Loss::Unmanaged | Loss::Protected => "keep",
     };
+    let text = format!("{instead} the rules of {which}, and add them to spec.pods.rules");
+    let remedy = Remedy { lines, ..Remedy::edit_plan(text) };
     let message = Message::from(format!("{} {what}", count(workloads, noun))).with(remedy);
     if stays { Problem::error(reason, message) } else { Problem::warning(reason, message) }
 }

@@ -282,6 +282,8 @@ pub fn for_manager(plan: &DrainPlan, problem: &mut Problem) {
         let is_of_helm = label("app.kubernetes.io/managed-by") == Some("Helm");
         let place = match GitManager::of_metadata(&plan.metadata) {
             _ if is_of_helm && label("app.kubernetes.io/name") == Some("drainplan") => {
+                // The values have the spec two levels deeper than a plan.
+                remedy.lines.iter_mut().for_each(|line| line.insert_str(0, "    "));
                 format!("Helm manages this plan, so change reboot.plan.{field} in your values")
             }
             Some(GitManager { tool, .. }) => format!("{tool} manages this plan, so change {field} in git"),

@@ -74,7 +74,7 @@ impl<'a> RefusedLosses<'a> {
         }
     }
 
-    /// Adds the first rules to the first remedy in a message of a plan's status, and then the command that prints all rules.
+    /// Adds the first rules to the first remedy in a message of a plan's status, and the command that prints all rules if there are more.
     pub fn add_rules_to(&self, message: &mut Message, cluster: &Cluster, plan: &str) {
         let all = self.0.iter().flat_map(|(loss, workloads)| workloads.values().map(|it| (*loss, it)));
         // `NodeData` is the rarest loss, and the most serious one.
@@ -82,7 +82,7 @@ impl<'a> RefusedLosses<'a> {
         let workloads = serious.len() + others.len();
         if let Some(remedy) = message.remedies.first_mut().filter(|_| workloads > 0) {
             remedy.lines = lines(cluster, serious.into_iter().chain(others).take(MAX_NAMES));
-            message.remedies.push(remedies::all_rules(plan));
+            message.remedies.extend((workloads > MAX_NAMES).then(|| remedies::all_rules(plan)));
         }
     }
 }
@@ -101,5 +101,7 @@ fn lines<'r, 'a: 'r>(cluster: &Cluster, all: impl Iterator<Item = (Loss, &'r Ref
             None => rules.push((vec![comment], line)),
         }
     }
+    // Above another rule, the comment of a pod without one would seem to belong to that rule.
+    rules.sort_by_key(|(_, line)| line.is_none());
     rules.into_iter().flat_map(|(comments, line)| comments.into_iter().chain(line)).collect()
 }
