@@ -219,11 +219,12 @@ spec:
                                     description: Key of the label.
                                     maxLength: 317
                                     minLength: 1
+                                    pattern: >-
+                                      ^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                     type: string
                                     x-kubernetes-validations:
                                     - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
-                                      rule: >-
-                                        self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
+                                      rule: self.indexOf('/') <= 253
                                   operator:
                                     description: How the label is compared with the values.
                                     enum:
@@ -238,10 +239,8 @@ spec:
                                       DoesNotExist.
                                     items:
                                       maxLength: 63
+                                      pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                                       type: string
-                                      x-kubernetes-validations:
-                                      - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
-                                        rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
                                     maxItems: 16
                                     type: array
                                 required:
@@ -285,8 +284,8 @@ spec:
                         rule: "!(self.apiVersion == 'v1' && self.kind in ['Secret', 'ConfigMap'])"
                     query:
                       description: |-
-                        A PromQL query, such as up == 0. The check passes while the query returns nothing, and its metrics exist. The controller
-                        needs the flag --prometheus-url.
+                        A PromQL query, such as up == 0. The check passes while the query returns nothing, and each of its selectors matches a
+                        series. The controller needs the flag --prometheus-url.
                       maxLength: 2048
                       minLength: 1
                       type: string
@@ -607,7 +606,7 @@ spec:
                   whenCordoned:
                     description: |-
                       What to do with a node that somebody else has cordoned, for example for a repair. Default: Drain; Skip with repeat:
-                      WhenNeeded.
+                      WhenNeeded, and in a plan with a maintenance and a selector.
 
                       Possible enum values:
                        - `Drain`: Drain the node like the other nodes, and leave it cordoned afterwards. A plan with a maintenance reports a warning. A repeating plan still skips a node that another plan keeps cordoned.
@@ -702,13 +701,14 @@ spec:
                   canary:
                     description: |-
                       Tests the maintenance on a few nodes first, the canaries. The other nodes start only when the canaries have stayed healthy
-                      for canary.soak. The value {} turns this on. See docs/reference/pace.md#canaries. No default.
+                      for canary.soak. If this field is absent, the first node of a run with reboots, upgrades or maintenance Jobs still goes alone
+                      until it is back, unless the plan is only for faults. See docs/reference/pace.md#canaries. Default: one node without a soak.
                     properties:
                       nodes:
-                        description: "How many nodes are canaries. Default: 1."
+                        description: "How many nodes are canaries. With 0, no node goes alone. Default: 1."
                         format: int32
                         maximum: 50.0
-                        minimum: 1.0
+                        minimum: 0.0
                         type: integer
                       soak:
                         description: |-
@@ -898,11 +898,12 @@ spec:
                                     description: Key of the label.
                                     maxLength: 317
                                     minLength: 1
+                                    pattern: >-
+                                      ^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                     type: string
                                     x-kubernetes-validations:
                                     - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
-                                      rule: >-
-                                        self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
+                                      rule: self.indexOf('/') <= 253
                                   operator:
                                     description: How the label is compared with the values.
                                     enum:
@@ -917,10 +918,8 @@ spec:
                                       DoesNotExist.
                                     items:
                                       maxLength: 63
+                                      pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                                       type: string
-                                      x-kubernetes-validations:
-                                      - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
-                                        rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
                                     maxItems: 16
                                     type: array
                                 required:
@@ -973,11 +972,12 @@ spec:
                                     description: Key of the label.
                                     maxLength: 317
                                     minLength: 1
+                                    pattern: >-
+                                      ^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                     type: string
                                     x-kubernetes-validations:
                                     - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
-                                      rule: >-
-                                        self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
+                                      rule: self.indexOf('/') <= 253
                                   operator:
                                     description: How the label is compared with the values.
                                     enum:
@@ -992,10 +992,8 @@ spec:
                                       DoesNotExist.
                                     items:
                                       maxLength: 63
+                                      pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                                       type: string
-                                      x-kubernetes-validations:
-                                      - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
-                                        rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
                                     maxItems: 16
                                     type: array
                                 required:
@@ -1578,7 +1576,7 @@ spec:
                         Possible enum values:
                          - `Passing`: The expression is true for all objects, or the query returns nothing.
                          - `Failing`: The expression is not true for an object, or the query returns something.
-                         - `NoObjects`: No object matches, the cluster does not know the kind, or Prometheus has no series of a metric.
+                         - `NoObjects`: No object matches, the cluster does not know the kind, or a selector of the query matches no series.
                          - `Forbidden`: The controller lacks the RBAC right to list the objects, or Prometheus denies access.
                          - `Error`: The check could not be evaluated.
                          - `Invalid`: The expression or the query is wrong.
@@ -1851,9 +1849,9 @@ spec:
                         no reboot and no upgrade.
                       type: boolean
                     deadline:
-                      description: >-
-                        When the Job must have ended. The controller deletes a Job that still runs at
-                        this time.
+                      description: |-
+                        When the Job must have ended. A Job that has not ended by then has failed. The controller deletes that Job, unless it is a
+                        maintenance or afterReturn Job that has started: such a Job may be changing the machine, and keeps running.
                       format: date-time
                       type: string
                     message:
