@@ -310,7 +310,8 @@ fn standing_samples_are_valid_and_have_their_templates() {
     let standing: Vec<_> =
         samples.iter().filter(|(_, plan)| plan["spec"]["repeat"] == "WhenNeeded").collect();
     for (file, written) in &standing {
-        let spec = serde_json::from_value::<DrainPlan>(written.clone()).unwrap().spec;
+        let with_version = written.to_string().replace("vX.Y.Z", "v1.37.2");
+        let spec = serde_json::from_str::<DrainPlan>(&with_version).unwrap().spec;
         assert_eq!((spec.signal_problem(), spec.replacement_problem()), (None, None), "{file}");
         if let Some(job) = written["spec"]["jobs"]["maintenance"].as_str() {
             let is_template =

@@ -77,10 +77,10 @@ fn wrong_selectors() -> Vec<Wrong> {
 
 const ZERO: &str = "must be a duration above zero, such as 15m";
 const DURATION: &str = "must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or 1h30m";
+const NUMBER: &str = "must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%";
+const THEN: &str = "afterDrain.then is required: set KeepCordoned or Uncordon";
 
 fn wrong_plans() -> Vec<Wrong> {
-    const NUMBER: &str = "must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%";
-    const THEN: &str = "afterDrain.then is required: set KeepCordoned or Uncordon";
     let long = "x".repeat(400);
     let label = json!({"matchLabels": {"pool": "workers"}});
 

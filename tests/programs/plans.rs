@@ -156,7 +156,7 @@ fn forecast_respects_the_limit_of_the_controller() {
     home.write("pod.yaml", "{apiVersion: v1, kind: Pod, metadata: {name: done, namespace: shop, uid: done}, status: {phase: Succeeded}}");
     let forecast = |limit: &str| {
         let line = format!(
-            "forecast --nodes=a,b,c,d --concurrency=4 --wait-for=Reboot -o json --from nodes.json pod.yaml {limit}"
+            "forecast --nodes=a,b,c,d --concurrency=4 --set=pace.canary.nodes=0 --wait-for=Reboot -o json --from nodes.json pod.yaml {limit}"
         );
         home.plugin(&line.split_whitespace().collect::<Vec<_>>())
     };

@@ -207,7 +207,7 @@ fn shows_the_worst_groups_first_and_counts_the_rest() {
     let mut pods: Vec<_> = cluster.pods().cloned().collect();
     pods.reverse();
     let text = explain_table::text(&report(&cluster, &pods), false, &layout(120));
-    let shown: Vec<&str> = text.lines().filter(|line| line.contains("Unmanaged")).collect();
+    let shown: Vec<&str> = text.lines().filter(|line| line.contains(" Unmanaged")).collect();
     assert!(shown[0].starts_with("team-00") && shown.len() == 21, "{text}");
     assert!(text.contains("and 12 more pods (-o yaml shows them): 10 Unmanaged, 2 Terminating"), "{text}");
 }

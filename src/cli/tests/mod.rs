@@ -160,8 +160,8 @@ shop        web-0   node-a   Evict    refused (429)   web       BudgetNeverAllow
     or run at least 2 replicas
 shop        lone    node-a   Refuse   allowed         -         Unmanaged           NeverClears
     This pod has no controller that would replace it, and the plan does not allow its loss.
-  → delete the pod by hand, run it by a Deployment or another controller, or add a rule for it with allow: [Unmanaged] to
-    spec.pods.rules
+  → delete the pod by hand, run it by a Deployment or another controller, or add a rule for it with allow: [Unmanaged]
+    to spec.pods.rules
 
 2 pods wait, 1 can be evicted now, 1 stays on its node.
 ";

@@ -1,4 +1,5 @@
 //! `spec.afterDrain`: what happens to a node when it is empty.
+#![allow(dead_code, reason = "KubeSchema copies the structs, and nobody reads the skipped field of the copy")]
 
 use kube::KubeSchema;
 use schemars::JsonSchema;

@@ -20,6 +20,7 @@ fn a_workload_without_a_budget_loses_the_pods_of_one_node_at_a_time() {
     let mut world = after_first_node(None);
     assert_eq!(world.evicted, ["web-0", "web-1"]);
     assert!(world.cordoned("b"));
+    world.replace_going(Some("c"));
     world.run(Some("c"));
     assert_eq!((world.evicted.len(), world.phase("p")), (3, PlanPhase::Completed));
 }
@@ -35,9 +36,9 @@ fn the_last_ready_pod_waits_two_minutes_for_a_replacement_and_its_node_keeps_its
     world.cluster.apply_pod(Pod { ready: false, created: Some(world.now), ..pod("new", "web", Some("c")) });
     world.run(None);
     world.after(119);
-    assert_eq!((world.evicted.len(), world.state("b")), (2, "Draining".to_owned()));
+    assert_eq!((world.evicted.len(), world.state("b")), (2, "Draining -".to_owned()));
     world.after(1);
-    assert_eq!((world.evicted.len(), world.state("b")), (3, "Done".to_owned()));
+    assert_eq!((world.evicted.len(), world.state("b")), (3, "Done -".to_owned()));
 }
 
 #[test]

@@ -154,7 +154,7 @@ fn a_job_needs_no_reboot_component_and_has_its_canary() {
         let spec = json!({"nodes": {"names": ["a", "b"]}, "pace": {"maxConcurrentNodes": 2},
             "jobs": {"maintenance": "update"}, "afterDrain": after_drain});
         let forecast = forecast(&Objects::nodes(&["a", "b", "spare"]).ask(&spec)).unwrap();
-        let mut waits = forecast.nodes.iter().flat_map(|node| &node.waits);
-        assert!(waits.any(|wait| wait.reason == "AwaitingCanary"), "{forecast:#?}");
+        let [first, second] = &forecast.nodes[..] else { panic!("{forecast:#?}") };
+        assert!(forecast.blocked_nodes() == 0 && first.ends_at <= second.starts_at, "{forecast:#?}");
     }
 }

@@ -442,7 +442,7 @@ fn a_maintenance_includes_the_pods_that_stay_their_budget_and_the_canary() {
         assert!(
             waits("AwaitingNodePods")
                 && waits("LeavingLoadBalancers")
-                && waits("AwaitingCanary") == (*pace != at_once)
+                && waits("AwaitingCanary") == (soak > 0)
         );
     }
 }
