@@ -59,10 +59,10 @@ async fn reboots_now_and_shows_what_is_patched(env: CaseEnv) -> Result<()> {
     answers(&env, &format!("drain {c}"), 0, &[]).await?;
     answers(&env, &format!("reboot {c} --dry-run"), 0, &["will be uncordoned", "is in an exclusion until"])
         .await?;
-    answers(&env, "reboot -l pool=workers --dry-run", 3, &["2 nodes", "Skipped for a cordon", "LocalData"])
+    answers(&env, "reboot -l pool=workers --dry-run", 3, &["2 nodes", "Skipped for a cordon", "emptyDir"])
         .await?;
     answers(&env, "reboot -l pool=workers --if-required --dry-run", 0, &[&format!("Reboot: {b}.")]).await?;
-    answers(&env, &format!("reboot {a} --yes"), 3, &["Add --delete-emptydir-data", "Nothing was changed"])
+    answers(&env, &format!("reboot {a} --yes"), 3, &["add --delete-emptydir-data", "Nothing was changed"])
         .await?;
     let reboot = format!("reboot {a} --delete-emptydir-data --name now");
     answers(&env, &reboot, 1, &["add --yes"]).await?;
