@@ -642,7 +642,7 @@ spec:
                   Possible enum values:
                    - `Uncordon`: Uncordon the node, unless it was cordoned before the plan started it.
                    - `KeepCordoned`: Leave the node cordoned.
-                   - `DeletePods`: Delete the remaining pods, even if that violates their PodDisruptionBudgets. If the node still does not become empty, uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods. See docs/reference/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
+                   - `DeletePods`: Delete the remaining pods past their PodDisruptionBudgets, but only one pod of each budget at a time. If the node still does not become empty, uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods. See docs/reference/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
                    - `Return`: Deprecated name of Uncordon.
                    - `Keep`: Deprecated name of KeepCordoned.
                 enum:
@@ -865,11 +865,13 @@ spec:
                                - `NodeData`: The data in a hostPath or local volume, which the pod's replacement does not get.
                                - `Unmanaged`: The pod itself, because no controller creates it again.
                                - `Protected`: The protection by an annotation that forbids the pod's eviction.
+                               - `Restart`: The protection by a PodDisruptionBudget that never allows an eviction. The plan deletes the pods of that budget one at a time, unless their replacements can start first. See docs/reference/restarts.md.
                             enum:
                             - EmptyDir
                             - NodeData
                             - Unmanaged
                             - Protected
+                            - Restart
                             type: string
                           maxItems: 8
                           type: array

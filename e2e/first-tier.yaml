@@ -20,6 +20,7 @@ operators that move their pods: 150
 operators that replace their budgets: 450
 replacement that starts first: 230
 help for the drains of others: 560
+restarts: 243
 deletion at the deadline: 240
 pods that tolerate the cordon: 245
 labels of tenants: 254

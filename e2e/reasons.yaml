@@ -320,6 +320,41 @@
   case: 330
   explain: otherwise
 
+- row: AwaitingRestart/WillClear
+  budgets: [db]
+  message: >-
+    PDB shop/db (minAvailable: 100%) can never allow an eviction. So the plan restarts these pods one at a time (allow:
+    [Restart]), and the workload is short of one pod for about ‹3s›. This pod waits, because pod shop/db-0 is not
+    Ready‹ (starting)›.
+  remedy: >-
+    nothing to change: the plan does this while it drains the node
+  kind: Wait
+  case: 243
+  explain: otherwise
+
+- row: AwaitingRestart/MayClear
+  when: another pod of the PDB is broken
+  budgets: [web]
+  message: >-
+    PDB shop/web (maxUnavailable: 0) can never allow an eviction. So the plan restarts these pods one at a time (allow:
+    [Restart]), and the workload is short of one pod until the new pod is Ready. This pod waits, because pod shop/web-1
+    is not Ready (‹CrashLoopBackOff, 5 restarts›).
+  remedy: make the other pods of the PDB available
+  kind: Other
+  unit: the case has a sibling that starts
+
+- row: AwaitingRestart/NeverClears
+  when: the new pod would find no node
+  budgets: [db]
+  message: >-
+    PDB shop/db (minAvailable: 100%) can never allow an eviction. So the plan restarts these pods one at a time (allow:
+    [Restart]), and the workload is short of one pod for about ‹3s›. But no node has room for the new pod beside the
+    other pods that have to leave.
+  remedy: add or uncordon a node that fits this pod
+  kind: Other
+  case: 243
+  explain: otherwise
+
 - row: MultipleBudgets/NeverClears
   budgets: [gold, silver]
   message: >-

@@ -14,6 +14,7 @@ mod release;
 mod released;
 mod shutdown;
 mod teams;
+mod unblock;
 mod upgrades;
 mod verdicts;
 mod windows;

@@ -154,7 +154,7 @@ components:
   # Lets a plan start the replacement of a blocked pod before its eviction (spec.pods.surge). The controller may then change the owner of
   # a pod in any namespace. See docs/reference/moves.md.
   surge: false
-  # Lets a plan delete the pods that are still on a node at its deadline (spec.onNodeTimeout: DeletePods).
+  # Lets a plan restart pods (allow: [Restart]), and delete those that are still on a node at its deadline (spec.onNodeTimeout: DeletePods).
   deletePods: false
   # Labels the nodes whose NodeClaim has drifted, and lets a plan say when Karpenter replaces them (spec.afterDrain.waitFor: Replacement).
   karpenter: false

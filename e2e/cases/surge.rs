@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, Result, bail, ensure};
 use drainplan::api::{PlanPhase, names};
-use harness::{CaseEnv, Check, Recorder, Request, Template, node_of, ready_pods};
+use harness::{CaseEnv, Check, Recorder, Request, Template, ensure_always_ready, node_of};
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::autoscaling::v2::HorizontalPodAutoscaler;
 use k8s_openapi::api::core::v1::Pod;
@@ -60,18 +60,6 @@ pub async fn open_gates(env: &CaseEnv, name: &str, count: usize) -> Result<()> {
     for pod in env.namespace.pods_until(name, &format!("{count} bound pods"), are_bound).await? {
         env.namespace.open_gate(&pod.name_any(), GATE).await?;
     }
-    Ok(())
-}
-
-/// Fails if a workload ever had fewer Ready pods.
-pub fn ensure_always_ready(watched: &Recorder<Pod>, app: &str, promised: usize) -> Result<()> {
-    let mut fewest = usize::MAX;
-    watched.with(|record| {
-        record.replay(watched.listed(), |pods, _| {
-            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), app));
-        });
-    });
-    ensure!(fewest >= promised, "{app} had {fewest} Ready pods for a moment, instead of {promised}");
     Ok(())
 }
 

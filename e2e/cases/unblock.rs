@@ -4,7 +4,10 @@ use std::process::{Child, Command};
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{PlanPhase, names};
-use harness::{CaseEnv, Recorder, Template, command, in_effect, in_repository, is_ready, node_of, uid};
+use harness::{
+    CaseEnv, Recorder, Template, command, ensure_always_ready, in_effect, in_repository, is_ready, node_of,
+    uid,
+};
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::events::v1::Event;
 use kube::api::{DeleteParams, Patch, PatchParams};
@@ -12,13 +15,14 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::case::{Case, own, shared, slow};
+use super::deletions::{allow, database};
 use super::drain_command::{ended, start, text};
 use super::metrics::value;
 use super::new_plans::answers;
 use super::support::TIMEOUT;
 use super::surge::{
-    as_controller, denied, deployments, ensure_always_ready, ensure_only_pods_are_written, event, fix_scale,
-    gated, install, is_moving, moves, open_gates, settled, with_surge,
+    as_controller, denied, deployments, ensure_only_pods_are_written, event, fix_scale, gated, install,
+    is_moving, moves, open_gates, settled, with_surge,
 };
 
 pub fn cases() -> Vec<Case> {
@@ -27,6 +31,7 @@ pub fn cases() -> Vec<Case> {
         own!(561, hands_pods_back_when_a_move_has_lost_its_purpose),
         own!(562, leaves_serving_pods_when_it_is_killed),
         own!(563, the_controller_helps_in_the_selected_namespaces),
+        own!(565, restarts_what_cannot_run_twice_and_starts_nothing_for_a_cordon),
         slow!(564, the_chart_limits_the_controller_to_the_selected_namespaces),
     ]
 }
@@ -37,6 +42,10 @@ struct Unblock(Option<Child>);
 impl Unblock {
     /// Starts it for the namespace of the case, with only the rights of its ClusterRole.
     async fn start(env: &CaseEnv) -> Result<Self> {
+        Self::start_with(env, &[]).await
+    }
+
+    async fn start_with(env: &CaseEnv, flags: &[&str]) -> Result<Self> {
         let testbed = &env.installation.testbed;
         let role = harness::in_repository("manifests/plugin/unblock-role.yaml").display().to_string();
         testbed.kubectl(&["apply", "--server-side", "-f", &role]).await?;
@@ -46,7 +55,11 @@ impl Unblock {
         testbed.kubectl(&bind).await?;
         in_effect::rules(env.client()).await?;
         let kubeconfig = env.installation.kubeconfig_of(&env.name, "default").await?;
-        Ok(Self(Some(start(&kubeconfig, "alice", &["unblock", "--yes", "-n", &env.name])?)))
+        Ok(Self(Some(start(
+            &kubeconfig,
+            "alice",
+            &[&["unblock", "--yes", "-n", &env.name], flags].concat(),
+        )?)))
     }
 
     /// Presses Ctrl-C, and returns all that the command has printed.
@@ -127,7 +140,7 @@ async fn lets_kubectl_drain_pass_each_kind_of_budget(env: CaseEnv) -> Result<()>
 
     let watched = Recorder::start(env.namespace.pods(), None).await?;
     let unblock = Unblock::start(&env).await?;
-    // kubectl does not repeat the eviction of a pod under two PDBs, so those pods have to leave before the drain.
+    // kubectl does not repeat the eviction of a pod under two PDBs. No pod of this node can be evicted, so the cordon starts their moves.
     env.set_cordon(&a, true).await?;
     let has_left = |pods: &[Pod]| pods.iter().all(|pod| node_of(pod) == spare);
     env.namespace.pods_until("twice", "both pods on the spare node", has_left).await?;
@@ -264,8 +277,45 @@ async fn the_controller_helps_in_the_selected_namespaces(env: CaseEnv) -> Result
     ensure_only_pods_are_written(&env)
 }
 
-/// With a selector in `unblockNamespaces`, the API server lets the controller change only the pods of these namespaces, unless plans need
-/// `components.surge`. A move still ends in a namespace that has lost its label. `HELM` names a ready Helm.
+/// A cordon starts nothing while the node has a pod that can be evicted. Beside `unblock --restart`, `kubectl drain` then empties the node
+/// of a StatefulSet of three, of which two pods are always Ready.
+async fn restarts_what_cannot_run_twice_and_starts_nothing_for_a_cordon(env: CaseEnv) -> Result<()> {
+    let [b] = env.nodes(["b"], 1).await?;
+    blocked(&env, "witness").await?;
+    let [a] = env.nodes(["a"], 110).await?;
+    database(&env, &Template::new().sim("ready-after", "1s")).await?;
+    env.namespace.deployment("web", 1, &Template::new()).await?;
+    env.namespace.all_ready("web", 1).await?;
+    env.nodes(["spare"], 110).await?;
+    let line = format!("unblock --dry-run --restart -n {}", env.name);
+    answers(&env, &line, 3, &["stays blocked by PDB db", "allow-delete=true"]).await?;
+    allow(&env, &env.name).await?;
+    answers(&env, &line, 0, &["restart of 3 pods under PDB db", "short of one pod"]).await?;
+
+    let watched = Recorder::start(env.namespace.pods(), None).await?;
+    let unblock = Unblock::start_with(&env, &["--restart"]).await?;
+    env.set_cordon(&a, true).await?;
+    // The move on the node that is cordoned later shows that the command has seen both cordons.
+    env.set_cordon(&b, true).await?;
+    moves(&env, "witness").await?;
+    ensure_always_ready(&watched, "db", 3)?;
+    env.set_cordon(&b, false).await?;
+    let drained = kubectl_drain(&env, &a).await;
+    let printed = unblock.interrupt().await?;
+    drained.context(printed.clone())?;
+    ensure!(printed.contains("restarted 3 pods"), "{printed}");
+    let events = format!(
+        "get events -n {} --field-selector reason=PodRestarted,involvedObject.name=db -o name",
+        env.name
+    );
+    let events = env.installation.testbed.kubectl(&events.split(' ').collect::<Vec<_>>()).await?;
+    ensure!(events.lines().count() == 3, "the PDB has these Events: {events}");
+    ensure_always_ready(&watched, "db", 2)?;
+    ensure_only_pods_are_written(&env)
+}
+
+/// With a selector in `unblockNamespaces`, the API server lets the controller move only the pods of these namespaces, unless plans need
+/// `components.surge`. A move ends when its namespace loses the label. `HELM` names a ready Helm.
 async fn the_chart_limits_the_controller_to_the_selected_namespaces(env: CaseEnv) -> Result<()> {
     const REFUSAL: &str = "set components.surge=true";
     let testbed = &env.installation.testbed;
@@ -276,7 +326,13 @@ async fn the_chart_limits_the_controller_to_the_selected_namespaces(env: CaseEnv
     testbed.kubectl(&["label", "namespace", &env.name, "team=shop", "example.com/tier=1"]).await?;
 
     let pods: Api<Pod> = Api::namespaced(as_controller(&env).await?, &env.name);
-    let cost = json!({"metadata": {"annotations": {names::DELETION_COST: names::DELETED_FIRST.to_string()}}});
+    let set =
+        env.namespace.pods().get(&pod).await?.owner_references().first().context("no owner")?.uid.clone();
+    let hand_over = json!({"metadata": {
+        "labels": {names::TEMPLATE_HASH: null},
+        "annotations": {names::MOVE: json!({"replicaSetUID": set}).to_string()},
+        "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "cart", "uid": "1", "controller": true}],
+    }});
     for (selector, has_surge, is_allowed) in [
         ("team=mail", false, false),
         ("team=mail", true, true),
@@ -290,7 +346,7 @@ async fn the_chart_limits_the_controller_to_the_selected_namespaces(env: CaseEnv
         ("zone=", false, false),
     ] {
         apply_components(&env, selector, has_surge).await?;
-        let answer = pods.patch(&pod, &PatchParams::default().dry_run(), &Patch::Merge(&cost)).await;
+        let answer = pods.patch(&pod, &PatchParams::default().dry_run(), &Patch::Merge(&hand_over)).await;
         let result = if is_allowed { answer.map(drop).map_err(Into::into) } else { denied(answer, REFUSAL) };
         result.with_context(|| format!("unblockNamespaces: {selector}, components.surge: {has_surge}"))?;
     }
@@ -302,9 +358,8 @@ async fn the_chart_limits_the_controller_to_the_selected_namespaces(env: CaseEnv
     env.set_cordon(&a, true).await?;
     moves(&env, "cart").await?;
     testbed.kubectl(&["label", "namespace", &env.name, "team-"]).await?;
-    in_effect::rules(env.client()).await?;
-    env.set_cordon(&a, false).await?;
     ensure!(settled(&env, "cart", 1).await?.iter().all(|left| left.name_any() == pod), "pod {pod} is gone");
+    env.set_cordon(&a, false).await?;
 
     let plan = env.plan("plan", with_surge(std::slice::from_ref(&a), "15m")).await?;
     plan.shows_waiting("the refusal", TIMEOUT, |_, pod| pod.message.contains(REFUSAL)).await?;

@@ -48,7 +48,8 @@ pub use https::Https;
 pub use installation::Installation;
 pub use nodes::{boot_id, cordoned, drainplan_conditions, drainplan_keys};
 pub use objects::{
-    Template, allowed, describe_pods, is_ready, node_of, owned_by, ready_pods, terminating, uid,
+    Template, allowed, describe_pods, ensure_always_ready, is_ready, node_of, owned_by, ready_pods,
+    terminating, uid,
 };
 pub use paths::{build_programs, enter_repository, in_repository, program};
 pub use plan::{PlanRun, describe_status};

@@ -1,9 +1,12 @@
 //! Builders for test objects, and functions to read them.
 
+use anyhow::{Result, ensure};
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::ResourceExt as _;
 use serde_json::{Map, Value, json};
+
+use crate::Recorder;
 
 /// The readiness gate of pods that a test holds.
 pub(super) const HELD: &str = "e2e.drainplan.dev/released";
@@ -208,6 +211,18 @@ pub fn terminating(pod: &Pod) -> bool {
 /// Counts the Ready pods of a workload that are not terminating.
 pub fn ready_pods<'a>(pods: impl Iterator<Item = &'a Pod>, app: &str) -> usize {
     pods.filter(|pod| owned_by(pod, app) && is_ready(pod) && !terminating(pod)).count()
+}
+
+/// Fails if a workload ever had fewer Ready pods.
+pub fn ensure_always_ready(watched: &Recorder<Pod>, app: &str, promised: usize) -> Result<()> {
+    let mut fewest = usize::MAX;
+    watched.with(|record| {
+        record.replay(watched.listed(), |pods, _| {
+            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), app));
+        });
+    });
+    ensure!(fewest >= promised, "{app} had {fewest} Ready pods for a moment, instead of {promised}");
+    Ok(())
 }
 
 /// Whether the pod belongs to this workload, by its label.

@@ -8,6 +8,13 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch, patch]
+# Only for --restart.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [delete]
+- apiGroups: [events.k8s.io]
+  resources: [events]
+  verbs: [create]
 - apiGroups: [""]
   resources: [nodes, namespaces, services, replicationcontrollers, persistentvolumes]
   verbs: [list, watch]

@@ -1,4 +1,4 @@
-# The permission to delete pods. admission-policy.yaml limits it to the namespaces that allow it.
+# The permissions to mark and delete pods. admission-policy.yaml limits them to the namespaces that allow it, and a patch to that mark.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -6,7 +6,7 @@ metadata:
 rules:
 - apiGroups: [""]
   resources: [pods]
-  verbs: [delete]
+  verbs: [delete, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

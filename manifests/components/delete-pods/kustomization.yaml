@@ -1,4 +1,4 @@
-# Lets plans with `onNodeTimeout: DeletePods` delete pods, whatever their budgets say, in namespaces with the label
+# Lets plans with `allow: [Restart]` or `onNodeTimeout: DeletePods` delete pods past their PDBs, in namespaces with the label
 # drainplan.dev/allow-delete: "true". In your kustomization.yaml:
 #   components: [components/delete-pods]
 apiVersion: kustomize.config.k8s.io/v1alpha1

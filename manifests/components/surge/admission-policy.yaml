@@ -63,11 +63,11 @@ spec:
       variables.before[?'controller.kubernetes.io/pod-deletion-cost'] == variables.after[?'controller.kubernetes.io/pod-deletion-cost']
       || [variables.before, variables.after].all(annotations,
         annotations[?'controller.kubernetes.io/pod-deletion-cost'].orValue('0') in ['0', '-2147483647'])
-  # A move may outlast the label of its namespace, so the controller may remove its traces everywhere.
-  - name: onlyUndoes
+  # The admission policy of the component delete-pods says where a pod may get the mark of a restart. Anybody may remove it.
+  - name: mayChangeMark
     expression: >-
-      !variables.handsOver && variables.after[?'controller.kubernetes.io/pod-deletion-cost'].orValue('') in
-        ['', variables.before[?'controller.kubernetes.io/pod-deletion-cost'].orValue('')]
+      !('drainplan.dev/restart' in variables.after)
+      || authorizer.group('').resource('pods').namespace(object.metadata.namespace).check('delete').allowed()
   # The component `jobs` withdraws a Job by a deadline on its pod, in the namespace where the controller may delete Jobs.
   - name: withdrawsJob
     expression: >-
@@ -84,10 +84,11 @@ spec:
         variables.labelsBefore[?key] == variables.labelsAfter[?key] || (variables.moves && key == 'pod-template-hash')))
       && [variables.before, variables.after].all(annotations, annotations.all(key,
         variables.before[?key] == variables.after[?key] || (variables.moves && key == 'drainplan.dev/move')
-        || key == 'controller.kubernetes.io/pod-deletion-cost'))
+        || key == 'controller.kubernetes.io/pod-deletion-cost' || (key == 'drainplan.dev/restart' && variables.mayChangeMark)))
       && variables.keepsOwnCost
     message: drainplan may only hand a pod from its ReplicaSet to a Deployment and back, and give it the lowest deletion cost
-  - expression: variables.isSelected || variables.onlyUndoes
+  # A move may outlast the label of its namespace, so the controller may end it everywhere.
+  - expression: variables.isSelected || !variables.handsOver
     message: drainplan may only move pods in the namespaces of unblockNamespaces; for plans with pods.surge, set components.surge=true
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -4,10 +4,11 @@ kind: ClusterRole
 metadata:
   name: drainplan-controller-surge
 rules:
-# Hand a pod from its ReplicaSet to its Deployment, and back.
+# Hand a pod from its ReplicaSet to its Deployment, and back. No request has the verb `move`. That verb tells the controller, and the
+# admission policy of the component delete-pods, that this component is installed.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [patch]
+  verbs: [patch, move]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -33,6 +33,9 @@ pub struct Forecast {
     /// Assume that kubectl drainplan unblock runs during the upgrade, or a controller with the value unblockNamespaces.
     #[arg(long, help_heading = UPGRADE, conflicts_with_all = ["plan", "file"])]
     pub unblock: bool,
+    /// Assume that kubectl drainplan unblock runs with --restart.
+    #[arg(long, help_heading = UPGRADE, requires = "unblock")]
+    pub restart: bool,
     /// Predict an upgrade by this provider [default: the one whose labels a node has].
     ///
     /// Then -l selects the nodes, and --timeout, --concurrency and --set pace.soak=DURATION replace the provider's defaults.
@@ -177,6 +180,7 @@ impl Forecast {
             timeout: spec.timeouts.and_then(|timeouts| timeouts.node).map(|time| time.value().unsigned_abs()),
             pause: pace.soak.map(|time| time.value().unsigned_abs()),
             unblocks: self.unblock,
+            restarts: self.restart,
         })
     }
 }

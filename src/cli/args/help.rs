@@ -288,7 +288,8 @@ Examples:
 pub const UNBLOCK: &str = "\
 Run this command while somebody else drains nodes: a provider, Karpenter or `kubectl drain`. It needs no controller. \
 It hands a blocked pod from its ReplicaSet to its Deployment, so that a replacement starts and the PDB allows the eviction. \
-It evicts no pod, and changes no node, Deployment or PDB. It runs until Ctrl-C, and then hands its pods back.
+Where no eviction can succeed, it has the ReplicaSet delete the old pod. \
+It changes no node, workload or PDB. It runs until Ctrl-C, and then hands its pods back.
 
 Examples:
   # List the workloads that it would help, and those that stay blocked.
@@ -296,6 +297,9 @@ Examples:
 
   # Help in all namespaces until Ctrl-C. The command asks first.
   kubectl drainplan unblock
+
+  # Also restart StatefulSets, one pod at a time, in the namespaces that allow it.
+  kubectl drainplan unblock --restart
 
   # Help one team on the nodes of one pool.
   kubectl drainplan unblock -n shop -l pool=workers --yes

@@ -7,6 +7,7 @@ use super::timeout::Timeout;
 
 /// Arguments of `unblock`.
 #[derive(Debug, Args)]
+#[allow(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub struct Unblock {
     /// Help only on the nodes with these labels, such as pool=workers.
     #[arg(short = 'l', long, value_name = "SELECTOR")]
@@ -17,7 +18,12 @@ pub struct Unblock {
     /// never allow an eviction.
     #[arg(long, value_name = "DURATION")]
     pub timeout: Option<Timeout>,
-    /// Also move pods with data in a hostPath volume, and let a ReplicaSet delete a pod with an emptyDir volume where no eviction can succeed.
+    /// Also restart the pods that cannot run twice: delete them one at a time, while the other pods of their PDBs are available.
+    ///
+    /// This applies only in namespaces with the label drainplan.dev/allow-delete=true.
+    #[arg(long)]
+    pub restart: bool,
+    /// Also have pods with emptyDir volumes deleted or restarted, where no eviction can succeed.
     #[arg(long)]
     pub delete_emptydir_data: bool,
     /// List the workloads, and change nothing.

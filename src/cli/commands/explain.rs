@@ -18,10 +18,10 @@ use crate::cli::show::{explain_causes, explain_table, headline};
 use crate::cli::steps::try_evictions;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
-use crate::cluster::{BudgetKey, Cluster, DrainSign, Node, Pod, PodKey};
+use crate::cluster::{BudgetKey, Claim, Cluster, DrainSign, Node, Pod, PodKey};
 use crate::explain::{Explainer, Judgement, PodLoss, Wait};
 use crate::memory::Memory;
-use crate::planner::{Claim, Settings, selects};
+use crate::planner::{Settings, selects};
 
 pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;

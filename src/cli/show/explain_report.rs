@@ -7,10 +7,10 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use crate::api::{ClusterFlags, Message, Outlook, PlanWarning, PodPolicy, Problem, Remedy};
-use crate::cluster::{BudgetKey, Cluster, Pod, PodKey};
+use crate::cluster::{BudgetKey, Claim, Cluster, Pod, PodKey};
 use crate::explain::{Clock, Explainer, Judgement, Treatment, Wait};
 use crate::memory::Memory;
-use crate::planner::{Claim, Settings, workload_name};
+use crate::planner::{Settings, workload_name};
 
 /// The response to a dry-run eviction.
 #[derive(Debug, Clone, Serialize)]

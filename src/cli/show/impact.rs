@@ -45,6 +45,7 @@ fn phrase(problems: &[Problem]) -> Option<String> {
         ImpactKind::PodsPreempted => format!("have pods of {} preempted", some("workload")),
         ImpactKind::PodsNotRecreated => format!("leave {} without some pods", some("StatefulSet")),
         ImpactKind::DataLeftBehind => format!("leave the data of {} behind", some("workload")),
+        ImpactKind::PodsRestarted => format!("restart the pods of {}", some("workload")),
         ImpactKind::DataDeleted => format!("delete emptyDir data of {}", some("workload")),
     })
 }

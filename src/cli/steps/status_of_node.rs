@@ -6,8 +6,8 @@ use crate::api::DrainPlan;
 use crate::cli::args::{Command, Global, Nodes, Status};
 use crate::cli::read::live::Live;
 use crate::cli::read::source::whole_name;
+use crate::cluster::Claim;
 use crate::controller::transport::connection::url_path::segment;
-use crate::planner::Claim;
 
 /// Returns that command, if the name is that of a node and of no plan. Any error is left to `status`.
 pub async fn instead(global: &Global, status: &Status) -> Option<Command> {

@@ -20,7 +20,9 @@ use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
 use crate::api::{DrainPlan, syntax};
-use crate::cluster::{Cluster, Intermediaries, Kind, ObjectEvent, ObjectKind, Watched, WireObject, kinds};
+use crate::cluster::{
+    Claim, Cluster, Intermediaries, Kind, ObjectEvent, ObjectKind, Watched, WireObject, kinds,
+};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
 use crate::controller::process::shutdown::{self, BackgroundTasks};
@@ -35,7 +37,7 @@ use crate::controller::transport::intermediaries;
 use crate::controller::transport::observation::Observation;
 use crate::controller::transport::rate_limit::RateLimit;
 use crate::controller::transport::watch::{self as watches, Reach};
-use crate::planner::{Claim, Settings};
+use crate::planner::Settings;
 use command_lock::CommandLock;
 
 pub use crate::controller::runtime::command_plan::DrainEvent;

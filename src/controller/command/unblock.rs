@@ -15,15 +15,18 @@ use crate::api::words::{count, list};
 use crate::cluster::{Cluster, ObjectKind, Pod};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
-use crate::controller::process::shutdown::BackgroundTasks;
+use crate::controller::process::shutdown::{self, BackgroundTasks};
 use crate::controller::runtime::api_worker::ApiWorker;
+use crate::controller::runtime::events::Publisher;
 use crate::controller::runtime::leadership::Leadership;
+use crate::controller::runtime::plan_events::{self, EventCooldown};
 use crate::controller::transport::connection::{Pings, Target};
 use crate::controller::transport::observation::Observation;
+use crate::controller::transport::rate_limit::RateLimit;
 use crate::controller::transport::watch::{self as watches, Reach};
 use crate::controller::transport::{intermediaries, karpenter, permissions};
 use crate::memory::{Permission, Right};
-use crate::planner::{HelpedWorkload, Helper, HelperMode, PodPatch, Request, Settings};
+use crate::planner::{HelpedWorkload, Helper, HelperMode, PodDeletion, PodPatch, Request, Settings};
 use crate::reconciler::{Failure, Now, Outcome, PlanChange, Reconciler};
 
 /// After this time without a sign of life a watch hangs.
@@ -38,13 +41,19 @@ const OPTIONAL: [ObjectKind; 3] =
 /// Without these it would move pods that a Service then loses, or for which an autoscaler keeps adding replicas.
 const INTERMEDIARIES: [(&str, &str); 2] = [("", "services"), ("autoscaling", "horizontalpodautoscalers")];
 
+const STILL_SERVING: &str =
+    "These pods go on serving, and the next kubectl drainplan unblock continues their moves";
+
 /// What has happened.
 pub enum News {
     /// The workloads that wait or move now.
     Decided(Vec<HelpedWorkload>),
     Patched(Box<PodPatch>, Result<(), Failure>),
-    /// The user may not patch pods in this namespace.
+    Restarted(Box<PodDeletion>, Result<(), Failure>),
+    /// The user lacks a permission, in these words.
     Forbidden(String),
+    /// The view of the cluster may be out of date, so nothing is decided until the next `Decided`.
+    Disconnected,
 }
 
 /// A helper that this process runs.
@@ -53,11 +62,18 @@ pub struct Unblocker {
     reconciler: Reconciler,
     observations: mpsc::Receiver<Observation>,
     worker: ApiWorker,
+    /// Tells the teams about restarts, until `events_end` is cancelled.
+    publisher: Publisher,
+    events_end: CancellationToken,
+    events_sent: JoinSet<()>,
     in_progress: JoinSet<Outcome>,
     tasks: BackgroundTasks,
     health: Health,
     metrics: Metrics,
     started: Instant,
+    is_disconnected: bool,
+    /// The names of the extra pods that this process would hand back.
+    own_pods: watch::Sender<Vec<String>>,
     /// The worker sends nothing without it.
     _leadership: watch::Sender<Leadership>,
 }
@@ -92,7 +108,14 @@ impl Unblocker {
         tasks.spawn("the watch of NodeClaims", karpenter::watch(watch_client, observe, claims));
         let (leadership, receiver) = watch::channel(Leadership::of_command());
         let settings = Settings { is_command: true, helper: Some(helper), ..Settings::default() };
+        let (publisher, events) =
+            Publisher::new(client.clone(), agent, RateLimit::default(), metrics.clone());
+        let (events_end, mut events_sent) = (CancellationToken::new(), JoinSet::new());
+        events_sent.spawn(events.run(events_end.clone().cancelled_owned()));
         let mut this = Self {
+            publisher,
+            events_end,
+            events_sent,
             worker: ApiWorker::plain(client.clone(), receiver, metrics.clone()),
             client,
             reconciler: Reconciler::new(
@@ -106,6 +129,8 @@ impl Unblocker {
             health,
             metrics,
             started: Instant::now(),
+            is_disconnected: false,
+            own_pods: watch::Sender::default(),
             _leadership: leadership,
         };
         this.read(were_read).await?;
@@ -145,12 +170,27 @@ impl Unblocker {
         self.reconciler.cluster()
     }
 
-    /// Whether the user may patch the pods of a namespace, or those of all.
+    /// Whether the user has a right in a namespace, or in all.
     ///
     /// # Errors
     /// When the API server does not answer.
-    pub async fn may_patch(&self, namespace: Option<&str>) -> anyhow::Result<bool> {
-        Ok(permissions::check(&self.client, Right::Surge, namespace).await? == Permission::Granted)
+    pub async fn may(&self, right: Right, namespace: Option<&str>) -> anyhow::Result<bool> {
+        Ok(permissions::check(&self.client, right, namespace).await? == Permission::Granted)
+    }
+
+    /// Returns a token that the first Ctrl-C cancels. The second one passes a sentence about the pods that are left to `say`, and ends
+    /// the process.
+    ///
+    /// # Errors
+    /// When the process cannot listen for signals.
+    pub fn on_interrupt(&self, say: fn(&str)) -> std::io::Result<CancellationToken> {
+        let pods = self.own_pods.subscribe();
+        shutdown::on_signals_with(move || {
+            let pods = pods.borrow();
+            if !pods.is_empty() {
+                say(&format!("not handed back: {}. {STILL_SERVING}", pods.join(", ")));
+            }
+        })
     }
 
     /// Works until something has happened. The future can be dropped at any time.
@@ -161,6 +201,14 @@ impl Unblocker {
         loop {
             self.send_requests();
             let is_stale = self.health.stale_view().is_some();
+            self.own_pods.send_replace(self.names_of_left(HelperMode::HandBackOwn));
+            let is_disconnected = is_stale || self.reconciler.is_interrupted();
+            if std::mem::replace(&mut self.is_disconnected, is_disconnected) != is_disconnected {
+                self.reconciler.decide_soon(self.now());
+                if is_disconnected {
+                    return Ok(News::Disconnected);
+                }
+            }
             let due = self.started + self.reconciler.decide_at();
             if !is_stale && due <= Instant::now() {
                 match self.decide() {
@@ -195,20 +243,19 @@ impl Unblocker {
                     News::Patched(_, Err(failure)) if !failure.has_changed() => {
                         refusal = Some(failure.message);
                     }
-                    News::Forbidden(namespace) => {
-                        refusal = Some(format!("you may not patch pods in namespace {namespace}"));
-                    }
-                    News::Patched(..) | News::Decided(_) => {}
+                    News::Forbidden(why) => refusal = Some(why),
+                    News::Patched(..) | News::Restarted(..) | News::Decided(_) | News::Disconnected => {}
                 }
             }
             anyhow::Ok(())
         };
         timeout(MAX_HAND_BACK, work).await.unwrap_or(Ok(()))?;
-        let left: Vec<String> =
-            self.left(mode).map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
+        self.events_end.cancel();
+        self.events_sent.join_next().await;
+        let left = self.names_of_left(mode);
         ensure!(
             left.is_empty(),
-            "cannot hand back {} ({}): {}. These pods go on serving, and the next kubectl drainplan unblock continues their moves",
+            "cannot hand back {} ({}): {}. {STILL_SERVING}",
             count(left.len(), "pod"),
             list(&left),
             refusal.as_deref().unwrap_or("the API server does not answer")
@@ -220,6 +267,10 @@ impl Unblocker {
         let attempts = &self.reconciler.memory().attempts;
         let pods = self.cluster().moving_pods().map(AsRef::as_ref).filter(|pod| !pod.terminating());
         pods.filter(move |pod| mode == HelperMode::HandBackAll || attempts.is_own(&pod.uid))
+    }
+
+    fn names_of_left(&self, mode: HelperMode) -> Vec<String> {
+        self.left(mode).map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect()
     }
 
     fn now(&self) -> Now {
@@ -266,12 +317,21 @@ impl Unblocker {
         self.observe_queued();
         let news = match &outcome {
             Outcome::PodPatched { patch, result } => Some(News::Patched(patch.clone(), result.clone())),
+            Outcome::Deletion { deletion, result } => Some(News::Restarted(deletion.clone(), result.clone())),
             Outcome::Permission {
-                namespace: Some(namespace), answer: Ok(Permission::Denied { .. }), ..
-            } => Some(News::Forbidden(namespace.to_string())),
+                right,
+                namespace: Some(namespace),
+                answer: Ok(Permission::Denied { .. }),
+            } => {
+                let verb = if *right == Right::Delete { "delete" } else { "patch" };
+                Some(News::Forbidden(format!("you may not {verb} pods in namespace {namespace}")))
+            }
             _ => None,
         };
-        self.reconciler.conclude(outcome, self.now());
+        let events = self.reconciler.conclude(outcome, self.now());
+        if let (Some(events), Some(News::Restarted(..))) = (events, &news) {
+            plan_events::publish(&self.publisher, self.cluster(), &mut EventCooldown::default(), events);
+        }
         news
     }
 }

@@ -160,9 +160,11 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
             own_pod,
             jobs_namespace,
             is_read_only: options.is_read_only,
-            helper: options
-                .unblocked_namespaces
-                .map(|selector| Helper { namespaces: Namespaces::Selected(selector), ..Helper::default() }),
+            helper: options.unblocked_namespaces.map(|selector| Helper {
+                namespaces: Namespaces::Selected(selector),
+                is_unattended: true,
+                ..Helper::default()
+            }),
             ..Settings::default()
         },
         observations,

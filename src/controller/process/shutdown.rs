@@ -16,6 +16,11 @@ const HANG_UP: i32 = 1;
 
 /// Returns a token that a signal cancels. A second signal ends the process at once, unless it is SIGHUP.
 pub fn on_signals() -> io::Result<CancellationToken> {
+    on_signals_with(|| ())
+}
+
+/// Does the same, and calls `last_words` before a second signal ends the process.
+pub fn on_signals_with(last_words: impl FnOnce() + Send + 'static) -> io::Result<CancellationToken> {
     let mut signals = Signals::listen()?;
     let shutdown = CancellationToken::new();
     let token = shutdown.clone();
@@ -27,6 +32,7 @@ pub fn on_signals() -> io::Result<CancellationToken> {
             let signal = signals.next().await;
             // Both the kernel and the shell report that the terminal is gone.
             if signal != HANG_UP {
+                last_words();
                 std::process::exit(128 + signal);
             }
         }

@@ -28,12 +28,13 @@ use crate::api::names::{
 use crate::api::words::instant;
 use crate::api::{DrainPlan, syntax};
 use crate::cluster;
+use crate::cluster::Claim;
 use crate::controller::process::error_text::sentence;
 use crate::controller::process::shutdown;
 use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::connection::{Access, Pings};
 use crate::planner::agent::{Machine, Step, next};
-use crate::planner::{Claim, has_drained_label};
+use crate::planner::has_drained_label;
 use shared::Host;
 
 /// The file in which Linux shows its boot ID, also to containers.

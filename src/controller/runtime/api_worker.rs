@@ -334,16 +334,17 @@ impl ApiWorker {
     }
 
     async fn check_permission(self, right: Right, namespace: Option<Text>) -> Outcome {
-        let needed = if self.deletes_pods() { Right::Delete } else { right };
-        let answer = self.send(permissions::check(&self.client, needed, namespace.as_deref())).await;
+        let needed = match right {
+            _ if self.deletes_pods() => permissions::DELETE,
+            Right::Surge if self.lease.is_some() => permissions::MOVE_AS_CONTROLLER,
+            right => permissions::accesses(right),
+        };
+        let answer = self.send(permissions::check_all(&self.client, needed, namespace.as_deref())).await;
         Outcome::Permission { right, namespace, answer: answer.map_err(Failure::from) }
     }
 
-    /// Deletes exactly the pod that the decision was about, with its own grace period.
     async fn delete(self, deletion: Box<PodDeletion>) -> Outcome {
-        let pods: Api<Pod> = Api::namespaced(self.client.clone(), &deletion.pod.namespace);
-        let params = exactly(&deletion.uid);
-        let result = self.send(pods.delete(&deletion.pod.name, &params)).await.map(drop);
+        let result = self.send(surge::delete_pod(&self.client, &deletion)).await;
         Outcome::Deletion { deletion, result: result.map_err(Failure::from) }
     }
 

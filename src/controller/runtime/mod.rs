@@ -16,7 +16,7 @@ pub(super) mod main_loop;
 mod missing_plan;
 mod node_conditions;
 mod other_drains;
-mod plan_events;
+pub(super) mod plan_events;
 mod reporter;
 mod request_log;
 mod surge;

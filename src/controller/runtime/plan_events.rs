@@ -51,6 +51,8 @@ pub fn publish(
         let regarding = match &event.subject {
             Subject::Plan => plan.as_ref().map(|plan| plan.object_ref(&())),
             Subject::Node { .. } => reference_to(cluster, &event.subject),
+            // A wait is told again and again, but each deletion is news.
+            _ if event.action == "Delete" => reference_to(cluster, &event.subject),
             Subject::Pod { .. } | Subject::Budget { .. } => reference_to(cluster, &event.subject)
                 .filter(|object| cooldown.allows(object.uid.as_deref().unwrap_or_default(), event.reason)),
         };

@@ -59,7 +59,7 @@ fn log(outcome: &Outcome, plans: &PlanStore) {
             let namespace = namespace.as_deref();
             match right {
                 Right::Evict => tracing::warn!(%user, namespace, "no permission to create pods/eviction"),
-                Right::Delete => tracing::warn!(%user, namespace, "no permission to delete pods"),
+                Right::Delete => tracing::warn!(%user, namespace, "no permission to mark and delete pods"),
                 Right::Surge => {
                     tracing::warn!(%user, namespace, "no permission to patch pods");
                 }
@@ -71,14 +71,14 @@ fn log(outcome: &Outcome, plans: &PlanStore) {
         }
         Outcome::Deletion { deletion, result } => match result {
             Ok(()) => tracing::warn!(pod = %deletion.pod.name, namespace = %deletion.pod.namespace,
-                "pod deleted at the deadline of its node (onNodeTimeout: DeletePods)"),
+                restart = deletion.is_restart, "pod deleted past its PDBs"),
             Err(failure) => log_failure("deleting a pod", &deletion.pod.name, failure),
         },
         Outcome::PodPatched { patch, result } => match result {
             Ok(()) => {
-                tracing::info!(pod = %patch.pod.name, namespace = %patch.pod.namespace, step = patch.step.name(), "pod patched for its move");
+                tracing::info!(pod = %patch.pod.name, namespace = %patch.pod.namespace, step = patch.step.name(), "pod patched for its move or restart");
             }
-            Err(failure) => log_failure("patching a pod for its move", &patch.pod.name, failure),
+            Err(failure) => log_failure("patching a pod for its move or restart", &patch.pod.name, failure),
         },
         Outcome::Eviction { eviction, answer: EvictionAnswer::Refused(status) }
             if eviction.signals_operator =>

@@ -11,14 +11,19 @@ use crate::cluster::Text;
 use crate::memory::{Permission, Right};
 
 /// A verb on a resource: API group, resource, subresource, verb.
-type Access = (&'static str, &'static str, Option<&'static str>, &'static str);
+pub(crate) type Access = (&'static str, &'static str, Option<&'static str>, &'static str);
+
+/// What `drain --disable-eviction` needs.
+pub(crate) const DELETE: &[Access] = &[("", "pods", None, "delete")];
+/// The component `delete-pods` may patch pods too. Only the component `surge` has the verb `move`, which no request uses.
+pub(crate) const MOVE_AS_CONTROLLER: &[Access] = &[("", "pods", None, "patch"), ("", "pods", None, "move")];
 
 /// Returns what a right consists of.
-fn accesses(right: Right) -> &'static [Access] {
+pub(crate) fn accesses(right: Right) -> &'static [Access] {
     match right {
         Right::Evict => &[("", "pods", Some("eviction"), "create")],
         Right::Surge => &[("", "pods", None, "patch")],
-        Right::Delete => &[("", "pods", None, "delete")],
+        Right::Delete => &[("", "pods", None, "delete"), ("", "pods", None, "patch")],
     }
 }
 
@@ -28,7 +33,15 @@ pub async fn check(
     right: Right,
     namespace: Option<&str>,
 ) -> Result<Permission, kube::Error> {
-    for access in accesses(right) {
+    check_all(client, accesses(right), namespace).await
+}
+
+pub(crate) async fn check_all(
+    client: &Client,
+    accesses: &[Access],
+    namespace: Option<&str>,
+) -> Result<Permission, kube::Error> {
+    for access in accesses {
         let permission = check_access(client, *access, namespace).await?;
         if permission != Permission::Granted {
             return Ok(permission);

@@ -79,10 +79,13 @@ pub fn evictions_allowed(
     reported.min(recomputed).max(0)
 }
 
-/// Returns how many healthy pods their ReplicaSets delete as soon as they have one too many. No other pod may leave in their
-/// place.
+/// Returns how many healthy pods are about to be deleted, by a restart or by a ReplicaSet that has one too many. No other pod may
+/// leave in their place.
 fn pods_deleted_first(cluster: &Cluster, budget: &Pdb) -> i32 {
-    let here = cluster.pods_deleted_first().filter(|pod| pod.namespace == budget.namespace);
+    let here = cluster
+        .pods_deleted_first()
+        .chain(cluster.marked_pods())
+        .filter(|pod| pod.namespace == budget.namespace);
     let leaving = here.filter(|pod| pod.ready && !pod.terminating() && budget.selects(&pod.labels));
     i32::try_from(leaving.count()).unwrap_or(i32::MAX)
 }

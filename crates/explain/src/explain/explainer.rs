@@ -12,6 +12,7 @@ use super::cache::{Cache, Present, Revision, Validity};
 use super::clock::Clock;
 use super::facts::budget::BudgetDetails;
 use super::facts::moves::Need;
+use super::facts::restarts::{Restart, allows_deletions};
 use super::facts::{stateful_sets, unready};
 use super::findings::{self, BudgetProblem};
 use super::judgement::{Explanation, Judgement, Thresholds, Treatment, Wait};
@@ -19,7 +20,7 @@ use super::losses::{self, PodLoss};
 use super::rules::case::Case;
 use super::snapshot::Snapshot;
 use super::{messages, missing_pods, node_waits, remarks, rules};
-use crate::api::{Message, Outlook, PodAction, PodPolicy, Reason, names};
+use crate::api::{Loss, Message, Outlook, PodAction, PodPolicy, Reason, names};
 use crate::budget::{self, BudgetState, Cause, Moved, Verdict};
 use crate::cluster::{BudgetKey, Cluster, OwnerRef, Pdb, Pod, SameAs, Text};
 use crate::memory::{Anomaly, Memory, Refusal, Right};
@@ -179,6 +180,7 @@ impl<'a> Explainer<'a> {
             owner: budget::scaled_owner(cluster, pod),
             has_budget: !budgets.is_empty(),
             moved_by_surge: false,
+            is_restarted: false,
             unread_scales: Vec::new(),
             text: OnceLock::new(),
             changes_at: None,
@@ -200,12 +202,20 @@ impl<'a> Explainer<'a> {
         }
         let is_helped =
             || cluster.deployment_of(pod).is_some_and(|of| cluster.extra_pods_of(&of.uid).next().is_some());
-        let may_move = treatment == Treatment::Evict
-            && action != PodAction::AwaitOperator
-            && (policy.surges() || is_helped());
-        let need = may_move.then(|| self.need(pod, policy)).flatten();
+        let is_ours = treatment == Treatment::Evict && action != PodAction::AwaitOperator;
+        let may_move = is_ours && (policy.surges() || is_helped());
+        let may_restart = is_ours && (policy.surges() || (judgement.has_budget && policy.restarts()));
+        let need = (may_move || may_restart).then(|| self.need(pod, policy)).flatten();
+        let restart = need.filter(|_| may_restart).and_then(|need| self.restart(pod, policy, need));
+        // Without `pods.surge`, a move is the better offer.
+        let restart = restart.filter(|restart| restart.is_allowed || policy.surges());
+        let is_granted = restart.as_ref().is_some_and(Restart::is_granted);
+        let awaited_sibling =
+            is_granted.then(|| self.awaited_sibling(pod, &self.quorums(pod, None))).flatten();
         let case = Case {
-            surge: need.map(|need| (need, self.movable(pod, need))),
+            surge: need.filter(|_| may_move).map(|need| (need, self.movable(pod, policy, need))),
+            restart: restart.as_ref(),
+            awaited_sibling: awaited_sibling.as_ref(),
             overlapping: &overlapping,
             snapshot: self.snapshot,
             pod,
@@ -226,6 +236,7 @@ impl<'a> Explainer<'a> {
             anomalies.map(|anomaly| (Arc::clone(anomaly), self.snapshot.seen_since(anomaly))).collect();
         judgement.follows_from_namespace = rules::follows_from_namespace(&case, wait.is_some());
         judgement.moved_by_surge = policy.surges() && rules::is_moved_by_surge(&case);
+        judgement.is_restarted = rules::granted_restart(&case).is_some();
         judgement.wait = wait;
         judgement
     }
@@ -238,7 +249,10 @@ impl<'a> Explainer<'a> {
         };
         let evicted = judged.clone().filter(is_evicted);
         let surged = evicted.clone().filter(|(_, judgement)| judgement.moved_by_surge);
+        let restarted = evicted.clone().filter(|(_, judgement)| judgement.is_restarted);
         let memory = self.snapshot.memory;
+        let delete = memory.delete_permissions.to_check(restarted.map(|(pod, _)| &pod.namespace));
+        let delete = delete.into_iter().map(|namespace| (Right::Delete, namespace));
         let evict = memory.permissions.to_check(evicted.map(|(pod, _)| &pod.namespace));
         let surge = memory.surge_permissions.to_check(surged.map(|(pod, _)| &pod.namespace));
         let evict = evict.into_iter().map(|namespace| (Right::Evict, namespace));
@@ -250,7 +264,7 @@ impl<'a> Explainer<'a> {
         anomalies.extend(self.details.borrow().values().flat_map(|(budget, _)| budget.anomalies().cloned()));
         FollowUp {
             scales: scales.into_values().cloned().collect(),
-            permissions: evict.chain(surge).collect(),
+            permissions: evict.chain(surge).chain(delete).collect(),
             anomalies: anomalies.into_iter().map(Arc::unwrap_or_clone).collect(),
         }
     }
@@ -288,6 +302,10 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn clock(&self) -> &'a Clock {
         self.snapshot.clock
+    }
+
+    pub(super) fn memory(&self) -> &'a Memory {
+        self.snapshot.memory
     }
 
     /// Returns the time of the decision.
@@ -337,7 +355,9 @@ impl<'a> Explainer<'a> {
             || pod.terminating()
             || budget::operator(cluster, budget, pod).is_some()
             || rules::has_operator_rule(cluster, pod, policy)
-            || (policy.surges() && self.movable(pod, Need::ExtraPod).is_ok());
+            || (policy.surges() && self.movable(pod, policy, Need::ExtraPod).is_ok())
+            || (losses::allows(cluster, pod, policy, Loss::Restart)
+                && allows_deletions(cluster, &pod.namespace));
         (self.treatment(pod, policy) == Treatment::Evict && !leaves_otherwise)
             .then(|| Wait::new(Reason::BudgetNeverAllows, vec![budget.name.clone()], found))
     }
@@ -423,7 +443,7 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn unmoved_singleton(&self, pod: &Pod, policy: &PodPolicy) -> Option<String> {
         let need = self.need(pod, policy).filter(|need| *need == Need::OnlyPod)?;
-        let why = self.movable(pod, need).err()?;
+        let why = self.movable(pod, policy, need).err()?;
         Some(format!(
             "pod {}/{} is evicted, and its Deployment has no other; its replacement cannot start first: {why}",
             pod.namespace, pod.name

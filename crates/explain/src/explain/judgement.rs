@@ -85,6 +85,7 @@ impl Wait {
             | Reason::AwaitingCompletion
             | Reason::Forbidden
             | Reason::AwaitingSurge
+            | Reason::AwaitingRestart
             | Reason::MultipleBudgets
             | Reason::AwaitingOperator
             | Reason::BudgetSyncFailed
@@ -139,6 +140,7 @@ impl Wait {
 
 /// What is known about one pod.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 pub struct Judgement {
     pub treatment: Treatment,
     /// What the pod would lose, although nobody has allowed it. The drain then refuses the pod.
@@ -157,6 +159,8 @@ pub struct Judgement {
     pub has_budget: bool,
     /// The pod stays until its replacement has started, which the plan brings about as far as it may.
     pub moved_by_surge: bool,
+    /// The plan restarts the pod, as far as it may.
+    pub is_restarted: bool,
     /// Owners whose scale the budgets need and nobody has read, with their namespace.
     pub unread_scales: Vec<(Text, OwnerRef)>,
     /// When time alone may change the judgement.

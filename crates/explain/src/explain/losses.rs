@@ -86,7 +86,7 @@ pub fn refused(cluster: &Cluster, pod: &Pod, policy: &PodPolicy, mut losses: Vec
 pub fn allows(cluster: &Cluster, pod: &Pod, policy: &PodPolicy, loss: Loss) -> bool {
     let for_all_pods = match loss {
         Loss::EmptyDir => policy.empty_dir == Some(Eviction::Evict),
-        Loss::NodeData => false,
+        Loss::NodeData | Loss::Restart => false,
         Loss::Unmanaged => policy.unmanaged == Some(Eviction::Evict),
         Loss::Protected => policy.protected == Some(Protected::Ignore),
     };

@@ -15,6 +15,7 @@ mod missing_pods;
 mod moves;
 mod node_waits;
 mod remarks;
+mod restarts;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod rows;
 mod rules;
@@ -28,6 +29,7 @@ pub use clock::Clock;
 pub use explainer::{Explainer, FollowUp};
 pub use facts::moves::{Need, Owners};
 pub use facts::refusals::{is_denied, reason_of_answer};
+pub use facts::restarts::{Quorum, Restart, allows_deletions, cost as restart_cost};
 pub use facts::storage::{is_local_storage, may_be_storage};
 pub use findings::BudgetProblem;
 pub use judgement::{Judgement, Thresholds, Treatment, Wait};

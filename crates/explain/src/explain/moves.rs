@@ -3,9 +3,11 @@
 use super::explainer::Explainer;
 use super::facts::moves::{self, Need, Owners};
 use super::judgement::{Treatment, Wait};
+use super::losses::{self, PodLoss};
+use crate::api::words::list;
 use crate::api::{Loss, NodeFate, PodPolicy, Reason, Surge};
 use crate::budget;
-use crate::cluster::{Pdb, Pod, PodPhase};
+use crate::cluster::{Claim, Node, Pdb, Pod, PodPhase};
 
 /// Returns the rules for the pods on a node that somebody else drains, and may delete. That drainer decides about emptyDir volumes, but
 /// knows nothing about other data.
@@ -66,7 +68,7 @@ impl<'a> Explainer<'a> {
         let healthy = state.computed.numbers.current_healthy;
         let has_extra = self.cluster().moving_pods().next().is_some();
         let broken = if healthy < best.healthy || has_extra {
-            moves::broken(&self.examined(budget), self.clock())
+            moves::broken(self.cluster(), &self.examined(budget), self.clock())
         } else {
             0
         };
@@ -77,19 +79,45 @@ impl<'a> Explainer<'a> {
     ///
     /// # Errors
     /// Says what forbids the move.
-    pub fn movable(&self, pod: &Pod, need: Need) -> Result<Owners<'a>, String> {
+    pub fn movable(&self, pod: &Pod, policy: &PodPolicy, need: Need) -> Result<Owners<'a>, String> {
         let cluster = self.cluster();
-        let owners = moves::owners(cluster, pod)?;
+        let owners = moves::owners(cluster, pod, self.clock())?;
         let obstacle = cluster.budgets_of(pod).find_map(|budget| {
             moves::obstacle_of_budget(cluster, &self.examined(budget), (owners, need), pod, self.clock())
+                .or_else(|| self.guarded_sibling(budget, pod, policy))
         });
         obstacle.map_or(Ok(owners), Err)
+    }
+
+    /// Names a pod that only this budget keeps from a drainer. A move opens the budget for all its pods.
+    fn guarded_sibling(&self, budget: &Pdb, pod: &Pod, policy: &PodPolicy) -> Option<String> {
+        let cluster = self.cluster();
+        let is_exposed = |other: &Pod| {
+            // A plan guards the pods of its own nodes.
+            let is_of_plan = |node: &Node| Claim::on(node).is_some_and(|claim| claim.expires.is_none());
+            let node = other.node.as_ref().and_then(|name| cluster.node(name));
+            node.is_some_and(|node| node.is_leaving() && !is_of_plan(node))
+                && cluster.budgets_of(other).count() == 1
+        };
+        let others =
+            cluster.pods_selected_by(budget).filter(|other| other.uid != pod.uid && other.is_active());
+        others.filter(|other| is_exposed(other)).find_map(|other| {
+            let losses = losses::losses(cluster, other, true, NodeFate::Deleted, self.clock());
+            let what =
+                losses::refused(cluster, other, policy, losses).into_iter().find_map(|loss| match loss {
+                    PodLoss::Protected(annotation) => Some(format!("is protected by {annotation}")),
+                    PodLoss::NodeData(volumes) => Some(format!("has data in {}", list(&volumes))),
+                    PodLoss::EmptyDir(_) | PodLoss::Unmanaged => None,
+                })?;
+            Some(format!("the move would let a drain evict pod {}, which {what}", other.name))
+        })
     }
 
     /// Whether a helper would move a pod with this need.
     #[must_use]
     pub fn gets_help(&self, pod: &Pod, need: Need) -> bool {
-        self.treatment(pod, &policy_of_helper()) == Treatment::Evict && self.movable(pod, need).is_ok()
+        let policy = policy_of_helper();
+        self.treatment(pod, &policy) == Treatment::Evict && self.movable(pod, &policy, need).is_ok()
     }
 
     /// Names `unblock` first in the remedy of a pod that it would free. Git reverts a patch of a PDB.

@@ -20,7 +20,7 @@ pub enum Right {
     Evict,
     /// Hand a pod to its Deployment, and back.
     Surge,
-    /// Delete pods, whatever their budgets say.
+    /// Mark and delete pods, whatever their budgets say.
     Delete,
 }
 

@@ -6,7 +6,7 @@
 //! | file | content |
 //! | --- | --- |
 //! | `attach_limits.rs` | whether the volumes that move may be more than nodes can attach |
-//! | `extra_room.rs` | whether a replacement fits while its pod still runs |
+//! | `extra_room.rs` | whether the replacement of a pod that is moved or restarted fits |
 //! | `fit.rs` | [`Fit`]: whether a pod fits a node, and which pods it would preempt |
 //! | `growth.rs` | the nodes that an autoscaler may add for a pod |
 //! | `load.rs` | what the pods of a node use together |
@@ -32,7 +32,7 @@ mod unknown;
 mod vacancies;
 
 pub use attach_limits::{AttachLimits, VolumeCounts};
-pub use extra_room::ExtraRoom;
+pub use extra_room::{ExtraRoom, gathers_against};
 pub use fit::{Fit, Misfit, Preemption};
 pub use growth::{gets_new_node, may_get_new_node, new_nodes_for};
 pub use load::{Load, Rank};

@@ -114,6 +114,15 @@ impl<'a> Search<'a> {
         true
     }
 
+    /// Whether a pod for which [`Self::place`] has found no node could preempt such a victim on any node.
+    pub(super) fn can_preempt(&self, pod: &Pod, counts: impl Fn(&Pod) -> bool) -> bool {
+        let scene = Scene { cluster: self.cluster, moves: &self.moves, drained: self.drained };
+        let mut fit = Fit::new(scene, pod);
+        let mut preemptions =
+            self.candidates.iter().filter_map(|node| fit.preemption(node, self.loads.get(&node.name)?));
+        preemptions.any(|preemption| preemption.victims.iter().any(|victim| counts(victim)))
+    }
+
     /// Returns a node with room, or else the one where preemption costs least, with its victims.
     fn find_node(&mut self, pod: &Pod) -> Option<(&'a Text, Vec<Arc<Pod>>)> {
         let cluster = self.cluster;

@@ -47,6 +47,8 @@ reasons! {
         PodMoving,
         /// Warning after a failure, and else Normal, on the pod and its plan. The move has ended, and the pod stays on its node.
         PodNotMoved,
+        /// Warning, on the pod, its PDBs and its plan. A plan or `unblock --restart` has restarted the pod, which no eviction and no move could free.
+        PodRestarted,
         /// Normal, on the plan. A Job for a node has started.
         JobStarted,
         /// Normal, on the plan. A Job for a node has succeeded.

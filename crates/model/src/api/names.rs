@@ -19,6 +19,9 @@ pub const TEMPLATE_HASH: &str = "pod-template-hash";
 /// Annotation on a Pod: The pod has left its ReplicaSet, so that its replacement starts first. This JSON has the ReplicaSet, the
 /// `pod-template-hash` and the time. See docs/reference/moves.md.
 pub const MOVE: &str = "drainplan.dev/move";
+/// Annotation on a Pod: The pod is about to be deleted past its PDBs, so no other pod of these PDBs is. The value is the time of
+/// this mark. See docs/reference/restarts.md.
+pub const RESTART: &str = "drainplan.dev/restart";
 /// Label of Kubernetes on the pods of a Job.
 pub const JOB_NAME: &str = "batch.kubernetes.io/job-name";
 /// The label in which each namespace has its name.
@@ -120,7 +123,7 @@ pub const DRAINING_TAINT: &str = "drainplan.dev/draining";
 pub const CONDITION_REASON: &str = "DrainPlan";
 /// Finalizer on a plan: The plan may have claimed nodes, which the controller must clean up.
 pub const FINALIZER: &str = "drainplan.dev/nodes";
-/// Label on a Namespace: Set it to `true`, to let `onNodeTimeout: DeletePods` delete pods there.
+/// Label on a Namespace: Set it to `true`, to let restarts and `onNodeTimeout: DeletePods` delete pods there.
 pub const ALLOW_DELETE: &str = "drainplan.dev/allow-delete";
 /// Label on a Job: The Job and its pod belong to this step of a plan, so no drain evicts the pod. Anybody can write the label, so it counts
 /// only in the namespace for Jobs.

@@ -52,10 +52,14 @@ pub enum Loss {
     Unmanaged,
     /// The protection by an annotation that forbids the pod's eviction.
     Protected,
+    /// The protection by a PodDisruptionBudget that never allows an eviction. The plan deletes the pods of that budget one at a time,
+    /// unless their replacements can start first. See docs/reference/restarts.md.
+    Restart,
 }
 
 impl Loss {
-    pub const ALL: [Self; 4] = [Self::EmptyDir, Self::NodeData, Self::Unmanaged, Self::Protected];
+    /// All that an eviction can cost.
+    pub const BY_EVICTION: [Self; 4] = [Self::EmptyDir, Self::NodeData, Self::Unmanaged, Self::Protected];
 }
 
 /// What to do with pods that match a rule.

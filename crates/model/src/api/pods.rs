@@ -177,6 +177,12 @@ impl PodPolicy {
     /// The most rules that a plan has.
     pub const MAX_RULES: usize = 500;
 
+    /// Whether a rule allows the restart of some pods.
+    #[must_use]
+    pub fn restarts(&self) -> bool {
+        self.rules.iter().any(|rule| rule.allow.contains(&Loss::Restart))
+    }
+
     /// Returns the policy that allows these losses for all pods, and has the defaults otherwise.
     #[must_use]
     pub fn allowing(losses: &[Loss]) -> Self {

@@ -94,6 +94,8 @@ reasons! {
         Forbidden,
         /// The pod cannot leave before its replacement has started, which a plan or `unblock` brings about.
         AwaitingSurge,
+        /// The PDB never allows an eviction, so the plan restarts the pod when the other pods of that PDB are available.
+        AwaitingRestart,
         /// Several PDBs select the pod, and the API server refuses its eviction (500).
         MultipleBudgets,
         /// The PDB never allows an eviction, and an operator moves the pod when it notices the drain.
@@ -166,6 +168,7 @@ impl Reason {
         matches!(
             self,
             Self::AwaitingSurge
+                | Self::AwaitingRestart
                 | Self::MultipleBudgets
                 | Self::AwaitingOperator
                 | Self::BudgetSyncFailed
@@ -518,6 +521,8 @@ reasons! {
         DataLeftBehind,
         /// The data in the emptyDir volumes of a pod is deleted.
         DataDeleted,
+        /// The pods of a workload are restarted one at a time, although their PDB allows no eviction.
+        PodsRestarted,
     }
 }
 

@@ -198,8 +198,8 @@ pub enum OnNodeTimeout {
     /// Leave the node cordoned.
     #[serde(alias = "Keep")]
     KeepCordoned,
-    /// Delete the remaining pods, even if that violates their PodDisruptionBudgets. If the node still does not become empty,
-    /// uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never
+    /// Delete the remaining pods past their PodDisruptionBudgets, but only one pod of each budget at a time. If the node still does
+    /// not become empty, uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never
     /// deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods. See
     /// docs/reference/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
     DeletePods,

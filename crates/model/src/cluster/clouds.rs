@@ -2,7 +2,7 @@
 
 use jiff::SignedDuration;
 
-use super::Node;
+use super::{NODE_POOL, Node, Text};
 
 /// The managed Kubernetes of one cloud.
 #[derive(Debug, Clone, Copy)]
@@ -27,5 +27,13 @@ impl Cloud {
         [Self::EKS, Self::GKE, Self::AKS]
             .into_iter()
             .find(|cloud| node.labels.get(cloud.pool_label).is_some())
+    }
+}
+
+impl Node {
+    /// Returns the name of its pool, if Karpenter or a cloud has one for it.
+    #[must_use]
+    pub fn pool(&self) -> Option<&Text> {
+        self.labels.get(NODE_POOL).or_else(|| self.labels.get(Cloud::of(self)?.pool_label))
     }
 }

@@ -75,6 +75,8 @@ pub struct Cluster {
     /// The changes that matter to the scheduler, by node. Others count under the empty name.
     room_revisions: Revisions,
     surges: SurgeIndex,
+    /// The cordoned nodes from which an evicted pod has gone since their cordon.
+    evicted_from: HashSet<Text>,
     /// `None` when nobody calls [`Self::take_news`].
     news: Option<Vec<News>>,
 }
@@ -138,6 +140,9 @@ impl Cluster {
     pub fn apply_node(&mut self, node: Node) {
         let node = Arc::new(node);
         self.node_indexes.update(&node);
+        if !node.is_leaving() {
+            self.evicted_from.remove(&node.name);
+        }
         let old = self.nodes.insert(node.name.clone(), Arc::clone(&node));
         if old.as_ref().is_none_or(|old| (&old.labels, old.created) != (&node.labels, node.created)) {
             self.node_revision += 1;
@@ -157,6 +162,7 @@ impl Cluster {
     pub fn delete_node(&mut self, name: &str) {
         if self.nodes.remove(name).is_some() {
             self.node_indexes.remove(name);
+            self.evicted_from.remove(name);
             self.node_indexes.count_change(name.into());
             self.room_revisions.forget(name);
             self.node_revision += 1;
@@ -217,6 +223,8 @@ impl Cluster {
         let Some(old) = remove(&mut self.pods, &key.namespace, &key.name) else { return };
         self.revisions.changed(&key.namespace);
         self.surges.pods.remove(key);
+        let is_leaving = |name: &Text| self.nodes.get(name).is_some_and(|node| node.is_leaving());
+        self.evicted_from.extend(old.node.clone().filter(|name| old.was_evicted && is_leaving(name)));
         self.update_indexes(&key.namespace, Some(&old), None);
         if !self.pods.contains_key(&key.namespace) {
             self.pods_by_budget.forget_namespace(&key.namespace);
@@ -538,6 +546,20 @@ impl Cluster {
     /// Returns the pods that drainplan has asked their ReplicaSets to delete first, in order.
     pub fn pods_deleted_first(&self) -> impl Iterator<Item = &Arc<Pod>> {
         self.surges.pods.iter().filter_map(|key| self.pod(key)).filter(|pod| pod.is_deleted_first())
+    }
+    /// Returns the pods that have the mark of a restart and were not deleted, in order.
+    pub fn marked_pods(&self) -> impl Iterator<Item = &Arc<Pod>> {
+        let pods = self.surges.pods.iter().filter_map(|key| self.pod(key));
+        pods.filter(|pod| pod.restart_mark.is_some() && !pod.terminating())
+    }
+    /// Whether an eviction was seen on a node since its cordon.
+    #[must_use]
+    pub fn has_seen_eviction(&self, node: &str) -> bool {
+        self.evicted_from.contains(node) || self.pods_on(node).any(|pod| pod.was_evicted && pod.terminating())
+    }
+    /// Forgets those evictions whose pods are gone.
+    pub fn forget_evictions(&mut self) {
+        self.evicted_from.clear();
     }
     /// Returns the pods that have left their ReplicaSets, in order.
     pub fn moving_pods(&self) -> impl Iterator<Item = &Arc<Pod>> {

@@ -17,6 +17,7 @@
 mod admission;
 mod autoscaler_queries;
 mod avoiding_pods;
+mod claim;
 mod clouds;
 mod devices;
 mod drain_sign;
@@ -69,6 +70,7 @@ mod wire;
 mod workload;
 
 pub use admission::{Admission, ClosedWebhook, Quota};
+pub use claim::Claim;
 pub use clouds::Cloud;
 pub use devices::Devices;
 pub use drain_sign::DrainSign;
@@ -96,8 +98,8 @@ pub use pdb::{Amount, BudgetKey, Pdb, PdbStatus, UnhealthyPolicy};
 pub use peers::{is_kured, runs_kured};
 pub use placement::{HostPort, NodeTerm, Placement, PodTerm, Spread, Toleration, Unmodelled};
 pub use pod::{
-    ContainerTrouble, Deletion, JOB_FINALIZER, Move, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection,
-    RestartPolicy, Running, Start,
+    ContainerTrouble, Deletion, JOB_FINALIZER, Move, Mover, OwnerRef, Pod, PodKey, PodPhase, PreStop,
+    Protection, RestartPolicy, Running, Start,
 };
 pub use pod_autoscalers::{Autoscaler, Autoscalers, ScaleTarget};
 pub use pod_indexes::PodsOfOwner;

@@ -57,6 +57,10 @@ pub struct Pod {
     pub owner: Option<Arc<OwnerRef>>,
     /// Set while the pod is terminating.
     pub deletion: Option<Deletion>,
+    /// The Eviction API has accepted its eviction (the condition `DisruptionTarget`).
+    pub was_evicted: bool,
+    /// When drainplan marked it as the next pod of its PDBs to delete, in seconds since 1970. It is 0 if that time is unreadable.
+    pub restart_mark: Option<u32>,
     pub finalizers: Box<[Text]>,
     /// The mirror of a static pod (annotation `kubernetes.io/config.mirror`).
     pub mirror: bool,
@@ -73,6 +77,10 @@ pub struct Pod {
     pub index_failures: u16,
     /// Names of the PersistentVolumeClaims.
     pub claims: Box<[Text]>,
+    /// How many of the first claims are used read-only.
+    pub read_only_claims: u8,
+    /// It names a disk without a claim, and no other node can use that disk meanwhile.
+    pub has_exclusive_disk: bool,
     /// How many of the last claims are those of ephemeral volumes.
     pub ephemeral_claims: u8,
     pub specified: Specified,
@@ -176,6 +184,22 @@ pub struct Move {
     /// The node has only drifted, and Karpenter has yet to begin its drain.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub awaits_karpenter: bool,
+    /// Its PDB allows the eviction without the move too, but not in time.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub for_speed: bool,
+    /// `None` for `kubectl drainplan unblock`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by: Option<Mover>,
+}
+
+/// Who has begun a move, and may lose its reason for it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Mover {
+    /// The controller, for the drain of another program.
+    Controller,
+    /// The plan with this uid.
+    Plan(Text),
 }
 
 /// The deletion of a terminating pod.
@@ -373,6 +397,11 @@ impl Pod {
     #[must_use]
     pub fn is_ephemeral(&self, claim: &PodKey) -> bool {
         self.claims.iter().rev().take(self.ephemeral_claims.into()).any(|name| *name == claim.name)
+    }
+    /// Whether it only reads the volume of a claim.
+    #[must_use]
+    pub fn only_reads(&self, claim: &PodKey) -> bool {
+        !self.claims.iter().skip(self.read_only_claims.into()).any(|name| *name == claim.name)
     }
     /// Returns the claims that its replacement has too.
     pub fn lasting_claims(&self) -> impl Iterator<Item = PodKey> {

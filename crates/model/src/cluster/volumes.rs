@@ -32,6 +32,8 @@ pub struct PersistentVolume {
     pub nodes: Vec<NodeTerm>,
     /// Pods on several nodes can use it at the same time.
     pub shared: bool,
+    /// They can do so only while none of them writes: it has the access modes `ReadOnlyMany` and `ReadWriteOnce`.
+    pub has_one_writer: bool,
     /// Its CSI driver, or the one that has replaced its in-tree plugin.
     pub driver: Option<Text>,
     /// The ID that its CSI driver has given it.
@@ -133,13 +135,6 @@ impl Volumes {
     pub fn persistent(&self) -> impl Iterator<Item = &PersistentVolume> {
         self.persistent.values()
     }
-    /// Whether pods on several nodes can use the volume of a claim at the same time.
-    #[must_use]
-    pub fn is_shared(&self, claim: &PodKey) -> bool {
-        let names = self.by_claim.get(claim).into_iter().flatten();
-        names.filter_map(|name| self.persistent.get(name)).any(|volume| volume.shared)
-    }
-
     /// Returns the volume of a claim, if exactly one refers to it that is not released.
     #[must_use]
     pub fn of_claim(&self, claim: &PodKey) -> Option<&PersistentVolume> {

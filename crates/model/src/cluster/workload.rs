@@ -49,6 +49,8 @@ pub struct Ordinals {
     pub start: i32,
     /// `spec.podManagementPolicy` is Parallel.
     pub parallel: bool,
+    /// Its controller replaces each pod that has an old template: `spec.updateStrategy` has neither `OnDelete` nor a partition.
+    pub rolls: bool,
 }
 
 /// The kind of a [`Workload`].

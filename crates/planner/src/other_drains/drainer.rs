@@ -11,7 +11,7 @@ const ACCEPTED: u16 = 201;
 #[must_use]
 pub fn policy() -> PodPolicy {
     // No remedy of a command names a field of a plan.
-    PodPolicy { is_command: true, ..PodPolicy::allowing(&Loss::ALL) }
+    PodPolicy { is_command: true, ..PodPolicy::allowing(&Loss::BY_EVICTION) }
 }
 
 /// Returns why any drainer has to wait for a pod. drainplan itself also waits for some pods whose eviction would be accepted.

@@ -1,11 +1,10 @@
 //! The decision of the reboot agent. The agent, the simulation and the search of all interleavings share it.
 
 use super::maintenance::request::{self, WorkRequest};
-use super::stored::claims::Claim;
 use super::stored::keepers;
 use super::stored::plan_state::has_changed;
 use crate::api::{DrainPlan, NodePhase, NodeStatus, WaitFor, names};
-use crate::cluster::{Cluster, Node, Pod};
+use crate::cluster::{Claim, Cluster, Node, Pod};
 
 /// Whether a pod belongs to the DaemonSet of the reboot component.
 pub(super) fn is_component(pod: &Pod) -> bool {

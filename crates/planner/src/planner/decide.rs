@@ -59,11 +59,17 @@ pub fn decide(
     let mut drafts = advance_plans(&mut ctx, &known);
     let mut questions = open_questions(&ctx, &drafts);
 
-    // Choose the pods whose replacements start first, and those to evict.
+    // Choose the pods to move, to delete and to evict.
     let taints = taint_next_nodes(&ctx, &mut drafts, &cleanup);
     let moves = surge::decide_with_plans(&ctx, &drafts);
     ctx.wake(moves.wake_at.unwrap_or_default());
     cleanup.extend(patch_pods(&mut ctx, moves.patches, &mut questions));
+    for deletion in moves.deletions {
+        let of_plan = drafts.iter_mut().find(|draft| deletion.plan.as_deref() == Some(draft.uid()));
+        of_plan
+            .map_or(&mut cleanup, |draft| &mut draft.actions.requests)
+            .push(Request::Delete(Box::new(deletion)));
+    }
     choose_evictions(&mut ctx, &mut drafts);
 
     // Report.
@@ -139,15 +145,27 @@ fn taint_next_nodes(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>], cleanup: &[
 
 /// Returns the requests for the patches that are known to be allowed, and asks about the others.
 fn patch_pods(ctx: &mut Context<'_>, patches: Vec<PodPatch>, questions: &mut FollowUp) -> Vec<Request> {
-    let permissions = &ctx.memory.surge_permissions;
-    for namespace in permissions.to_check(patches.iter().map(|patch| &patch.pod.namespace)) {
-        questions.permissions.push((Right::Surge, namespace));
+    let Memory { delete_permissions, surge_permissions, .. } = ctx.memory;
+    // Either right is enough to remove a mark.
+    let is_to_delete = |patch: &PodPatch| match patch.step {
+        MoveStep::Mark(since) => since.is_some() || !delete_permissions.denied(&patch.pod.namespace),
+        _ => false,
+    };
+    let is_returning =
+        |patch: &&PodPatch| matches!(patch.step, MoveStep::HandBack { .. } | MoveStep::DeleteFirst(_));
+    ctx.taken.returning.extend(patches.iter().filter(is_returning).map(|patch| patch.place.0.clone()));
+    let (marks, moves): (Vec<_>, Vec<_>) = patches.into_iter().partition(is_to_delete);
+    let mut allowed = Vec::new();
+    for (right, permissions, patches) in
+        [(Right::Surge, surge_permissions, moves), (Right::Delete, delete_permissions, marks)]
+    {
+        let unknown = permissions.to_check(patches.iter().map(|patch| &patch.pod.namespace));
+        questions.permissions.extend(unknown.into_iter().map(|namespace| (right, namespace)));
+        let is_allowed =
+            |namespace: &str| permissions.of(namespace).is_some() && !permissions.denied(namespace);
+        allowed.extend(patches.into_iter().filter(|patch| is_allowed(&patch.pod.namespace)));
     }
-    let returning = patches.iter().filter(|patch| !matches!(patch.step, MoveStep::HandOver { .. }));
-    ctx.taken.returning.extend(returning.map(|patch| patch.place.0.clone()));
-    let is_allowed = |namespace: &str| permissions.of(namespace).is_some() && !permissions.denied(namespace);
-    let allowed = patches.into_iter().filter(|patch| is_allowed(&patch.pod.namespace));
-    allowed.map(|patch| Request::PatchPod(Box::new(patch))).collect()
+    allowed.into_iter().map(|patch| Request::PatchPod(Box::new(patch))).collect()
 }
 
 fn choose_evictions(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {

@@ -14,11 +14,16 @@ const MAX_MESSAGE: usize = 400;
 pub fn sent(attempts: &mut Attempts, patch: &PodPatch, now: Timestamp) {
     match &patch.step {
         MoveStep::HandOver { .. } => attempts.sent(&patch.pod, &patch.uid, &patch.place.0, now),
-        MoveStep::HandBack { end: MoveEnd::Failed(why), .. } => {
-            attempts.failed(patch.place.clone(), why.clone(), now);
+        MoveStep::HandBack { end, .. } => {
+            attempts.ended(&patch.uid);
+            match end {
+                MoveEnd::Failed(why) => attempts.failed(patch.place.clone(), &patch.uid, why.clone(), now),
+                MoveEnd::Unused => attempts.unused(patch.place.clone(), now),
+                MoveEnd::Postponed => attempts.forgive(&patch.place),
+                _ => {}
+            }
         }
-        MoveStep::HandBack { end: MoveEnd::Postponed, .. } => attempts.forgive(&patch.place),
-        MoveStep::HandBack { .. } | MoveStep::DeleteFirst(_) => {}
+        MoveStep::DeleteFirst(_) | MoveStep::Mark(_) => {}
     }
 }
 
@@ -27,7 +32,7 @@ pub fn answered(attempts: &mut Attempts, patch: &PodPatch, failure: Option<&Fail
     if !matches!(patch.step, MoveStep::HandOver { .. }) {
         return;
     }
-    let Some(failure) = failure else { return attempts.count(patch.place.clone(), &patch.uid) };
+    let Some(failure) = failure else { return attempts.begun(patch.place.clone()) };
     // After any other failure the patch may still have an effect.
     if failure.code.is_some_and(|code| (400..500).contains(&code)) {
         attempts.withdrawn(&patch.uid);
@@ -37,7 +42,6 @@ pub fn answered(attempts: &mut Attempts, patch: &PodPatch, failure: Option<&Fail
             "the API server refuses the patch of the pod (“{}”)",
             shorten(failure.message.clone(), MAX_MESSAGE)
         );
-        attempts.count(patch.place.clone(), &patch.uid);
-        attempts.failed(patch.place.clone(), why, now);
+        attempts.failed(patch.place.clone(), &patch.uid, why, now);
     }
 }

@@ -69,8 +69,10 @@ impl Reconciler {
             }
             Outcome::Deletion { deletion, result } => {
                 self.end_task(Task::Delete(deletion.uid.clone()), result, now)?;
-                self.memory.evictions.deleted_at_deadline(deletion.uid, deletion.node);
-                let plan = self.plans.by_uid(&deletion.plan).cloned();
+                let plan = deletion.plan.and_then(|uid| self.plans.by_uid(&uid).cloned());
+                if plan.is_some() {
+                    self.memory.evictions.deleted(deletion.uid, deletion.node, deletion.owner);
+                }
                 return Some(EventBatch { plan, events: deletion.events });
             }
             Outcome::PodPatched { patch, result } => {

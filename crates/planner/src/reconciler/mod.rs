@@ -35,10 +35,10 @@ use std::time::Duration;
 use foldhash::{HashMap, HashSet};
 use kube::core::ObjectMeta;
 
-use crate::cluster::{self, Cluster, ObservedObject, OwnerRef, Text};
+use crate::cluster::{self, Claim, Cluster, ObservedObject, OwnerRef, Text};
 use crate::memory::{ExpectedCourse, FirstSeen, Heartbeats, Memory};
 use crate::planner::{
-    Cache, Claim, Decision, Decisions, Evict, HelperMode, NodeChange, Plans, Request, Settings, StatusWrite,
+    Cache, Decision, Decisions, Evict, HelperMode, NodeChange, Plans, Request, Settings, StatusWrite,
     announce, decide,
 };
 use budget_changes::{allows_eviction, scales_to_check};
@@ -211,6 +211,12 @@ impl Reconciler {
         self.interrupted_watches.insert(kind);
     }
 
+    /// Whether a watch may miss changes, so that there are no decisions.
+    #[must_use]
+    pub fn is_interrupted(&self) -> bool {
+        !self.interrupted_watches.is_empty()
+    }
+
     /// Takes in that the watch of a kind has delivered all changes that it had missed.
     pub fn watch_caught_up(&mut self, kind: &'static str, now: Now) {
         self.interrupted_watches.remove(kind);
@@ -246,7 +252,7 @@ impl Reconciler {
             (self.memory.probes, self.memory.jobs) = Default::default();
             self.clear_cache();
         }
-        let is_current = self.synced() && self.interrupted_watches.is_empty();
+        let is_current = self.synced() && !self.is_interrupted();
         if !may_decide || self.handover.is_releasing() || !is_current || !self.has_read_plans(now) {
             return None;
         }

@@ -34,7 +34,7 @@ pub enum Task {
     Permission(Right, String),
     /// Delete the pod with this uid.
     Delete(Text),
-    /// Patch the pod with this uid for its move, or take a replica back from the Deployment with this uid.
+    /// Patch the pod with this uid for its move or its restart.
     Surge(Text),
     /// Evict the pod with this uid.
     Evict(Text),

@@ -26,7 +26,14 @@ const TAINTS_PER_SECOND: usize = 5;
 /// Whether a change may lead to another decision. While no plan is in progress, only the nodes matter, the moves of pods, and for a helper
 /// the drains of others.
 pub fn matters(cluster: &Cluster, plans: &PlanStore, has_helper: bool, observed: &ObservedObject) -> bool {
-    let has_moves = || cluster.pods_deleted_first().chain(cluster.moving_pods()).next().is_some();
+    let has_moves = || {
+        cluster
+            .pods_deleted_first()
+            .chain(cluster.moving_pods())
+            .chain(cluster.marked_pods())
+            .next()
+            .is_some()
+    };
     let has_drains = || {
         let mut machines = cluster.karpenter.iter().flat_map(|karpenter| karpenter.joined.values());
         cluster.nodes_with_drain_sign().chain(cluster.marked_nodes()).any(|node| node.is_leaving())

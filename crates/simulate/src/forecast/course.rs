@@ -381,7 +381,8 @@ impl Course {
             }
             known.record(node, now);
             self.awaited.extend(node.waiting().filter_map(|pod| {
-                let mut reasons = [Reason::AwaitingOperator, Reason::AwaitingSurge].into_iter();
+                let mut reasons =
+                    [Reason::AwaitingOperator, Reason::AwaitingSurge, Reason::AwaitingRestart].into_iter();
                 Some((
                     reasons.find(|reason| reason.as_str() == pod.reason)?,
                     pod.namespace.clone(),

@@ -123,6 +123,11 @@ fn assumed_to_work(course: &Course) -> impl Iterator<Item = NotChecked> {
             "Surge",
             "replacements start first; the forecast assumes that the controller may patch pods",
         ),
+        (
+            Reason::AwaitingRestart,
+            "Restart",
+            "pods are restarted; the forecast assumes that the controller may delete pods",
+        ),
     ];
     needs.into_iter().filter_map(|(awaited, reason, message)| {
         let pods = course.awaited.iter().filter(|(reason, ..)| *reason == awaited).count();

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 
 use super::server::Refused;
 use crate::api::DrainPlan;
-use crate::cluster::{Scale, WireObject};
+use crate::cluster::{Pod, Scale, WireObject};
 use crate::memory::{CheckAnswer, JobView, Permission};
 use crate::planner::Request;
 use crate::reconciler::ObservedPlan;
@@ -17,8 +17,10 @@ pub struct Call {
     pub(super) process: usize,
     pub(super) life: u32,
     pub(super) request: Request,
-    /// The number of the HTTP request. An eviction may read the pod first (0) and then evict it (1).
+    /// The number of the HTTP request. An eviction may read the pod first (0) and then evict it (1). A deletion may list its siblings first.
     pub(super) stage: u32,
+    /// The pod of a deletion as that list had it.
+    pub(super) listed: Option<Arc<Pod>>,
     /// When the process decided to send it.
     pub(super) sent: Timestamp,
     /// It has not arrived at the API server yet, but it will.
@@ -80,6 +82,8 @@ pub enum Response {
     Scale(Scale),
     Permission(Permission),
     Pod(Option<(String, bool)>),
+    /// The list before a deletion allows it, and has this version of the pod.
+    Turn(Arc<Pod>),
     Evicted,
     Surged,
     Deleted,

@@ -18,7 +18,7 @@ use crate::api::names::FIELD_MANAGER;
 use crate::api::{DrainPlan, DrainPlanStatus};
 use crate::cluster::{Object, Pod, Scale};
 use crate::memory::Permission;
-use crate::planner::{Evict, PodDeletion, Request};
+use crate::planner::{Evict, Request};
 use crate::reconciler::{EvictionAnswer, Failure, ObservedPlan, Outcome};
 
 /// The timeout of a request. It is shorter than the real one, so that short scenarios reach it. It ends earlier with the lease.
@@ -42,7 +42,12 @@ pub(super) fn begin(world: &mut WorldState, process: usize, request: Request) {
     let call = Call {
         process,
         life,
-        stage: u32::from(matches!(&request, Request::Evict(evict) if !evict.check_first)),
+        stage: match &request {
+            Request::Evict(evict) => u32::from(!evict.check_first),
+            Request::Delete(deletion) => u32::from(deletion.quorums.is_empty()),
+            _ => 0,
+        },
+        listed: None,
         request,
         sent: world.now,
         in_transit: false,
@@ -113,7 +118,7 @@ fn serve(world: &mut WorldState, id: u64) -> Response {
         let read = Arc::clone(&write.plan);
         return status.map_or_else(Response::Refused, |status| write_status(world, process, &read, status));
     }
-    let request = call.request.clone();
+    let (request, listed) = (call.request.clone(), call.listed.clone());
     match request {
         Request::WriteStatus(_) => Response::Plan(None),
         Request::AddFinalizer(plan) => finalizer(server::set_finalizer(&mut world.store, &plan, true)),
@@ -140,7 +145,8 @@ fn serve(world: &mut WorldState, id: u64) -> Response {
         }
         Request::ReadScale { owner, .. } => Response::Scale(server::read_scale(&world.store, &owner.uid)),
         Request::CheckPermission { .. } => Response::Permission(world.permission.clone()),
-        Request::Delete(deletion) => delete(world, process, &deletion),
+        Request::Delete(deletion) if stage == 0 => surges::list_siblings(world, &deletion),
+        Request::Delete(deletion) => surges::delete(world, process, &deletion, listed.as_ref()),
         Request::PatchPod(patch) => surges::carry_out(world, process, patch),
         Request::Evict(eviction) if stage == 0 => Response::Pod(server::look(&world.store, &eviction.pod)),
         Request::Evict(eviction) => evict(world, process, eviction, sent),
@@ -196,20 +202,6 @@ fn evict(world: &mut WorldState, process: usize, eviction: Evict, sent: Timestam
     result.map_or_else(Response::Refused, |_| Response::Evicted)
 }
 
-fn delete(world: &mut WorldState, process: usize, deletion: &PodDeletion) -> Response {
-    if world.permission != Permission::Granted {
-        return Response::Refused(unrelated_refusal(403));
-    }
-    let Some(pod) = world.store.pod_of(&deletion.pod, &deletion.uid).cloned() else {
-        return Response::Refused(server::refused(404, "NotFound", "the pod is gone"));
-    };
-    let grace = world.pods.get(&pod.uid).map_or(30, |state| state.template.grace_seconds);
-    let now = world.now;
-    world.store.delete_pod(&deletion.pod, grace, now);
-    world.record(TraceEvent::Deleted { process, pod });
-    Response::Deleted
-}
-
 /// Lets a response arrive at its process.
 pub(super) fn deliver_response(world: &mut WorldState, id: u64, response: Response) {
     let Some(call) = world.calls.get_mut(&id) else { return };
@@ -222,6 +214,11 @@ pub(super) fn deliver_response(world: &mut WorldState, id: u64, response: Respon
         && eviction.is_about(Some(uid), *terminating)
     {
         call.stage = 1;
+        send_request(world, id);
+        return;
+    }
+    if let Response::Turn(pod) = response {
+        (call.stage, call.listed) = (1, Some(pod));
         send_request(world, id);
         return;
     }

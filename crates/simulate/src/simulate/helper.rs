@@ -1,10 +1,11 @@
-//! `kubectl drainplan unblock`: the real decision about moves. Its watches are never late, and its patches arrive at once.
+//! `kubectl drainplan unblock`: the real decision about moves and restarts. Its watches are never late, and its requests arrive at once.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::Timestamp;
 
+use super::call::Response;
 use super::components::RunningHelper;
 use super::state::{Event, WorldState};
 use super::store::StoredChange;
@@ -35,7 +36,7 @@ pub(super) fn notice_changes(world: &mut WorldState) {
     let is_read = |namespace: &str| running.helper.namespaces.contains(world.store.cluster(), namespace);
     let matters = |change: &StoredChange| match change {
         StoredChange::Applied(object) | StoredChange::Deleted(object) => match &**object {
-            Object::Pod(pod) => running.has_delay || is_read(&pod.namespace),
+            Object::Pod(pod) => running.has_delay || is_read(&pod.namespace) || pod.was_evicted,
             Object::Pdb(budget) => is_read(&budget.namespace),
             _ => true,
         },
@@ -65,7 +66,7 @@ pub(super) fn work(world: &mut WorldState) {
     running.attempts.expire(cluster, now);
     let (memory, clock) = (Memory::default(), Clock::new(now));
     let explainer = Explainer::new(cluster, &memory, &clock, &world.settings.thresholds);
-    let Moves { patches, workloads, wake_at: next } =
+    let Moves { patches, deletions, workloads, wake_at: next, .. } =
         decide_moves(&explainer, &running.attempts, Some(&running.helper));
     drop(explainer);
     world.store.cluster_mut().karpenter = of_copy;
@@ -73,6 +74,11 @@ pub(super) fn work(world: &mut WorldState) {
         attempts::sent(&mut running.attempts, &patch, now);
         if surges::patch_pod(world, None, Box::new(patch.clone())) {
             attempts::answered(&mut running.attempts, &patch, None, now);
+        }
+    }
+    for deletion in &deletions {
+        if let Response::Turn(pod) = surges::list_siblings(world, deletion) {
+            surges::delete_pod(world, None, deletion, Some(&pod));
         }
     }
     running.due = None;

@@ -11,8 +11,8 @@ use super::nodes::apply_node_step;
 use super::setup::{Delay, NodeSetup, Work};
 use super::state::{Event, Origin, WorldState};
 use crate::api::{DrainPlan, NodeReason, NodeStatus, WaitFor, names};
-use crate::cluster::{Node, Pod, Text};
-use crate::planner::{Claim, ListedMaintenance, has_drained_label};
+use crate::cluster::{Claim, Node, Pod, Text};
+use crate::planner::{ListedMaintenance, has_drained_label};
 
 /// The maintenance look at a node that has changed.
 pub(super) fn node_changed(world: &mut WorldState, node: &Node) {

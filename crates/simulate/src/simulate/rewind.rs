@@ -73,6 +73,7 @@ impl Rewindable {
         let mut world = self.without_history();
         world.case = case;
         self.restore(&mut world, &touched);
+        world.store.cluster_mut().forget_evictions();
         for pod in &self.moving_pods {
             load::set_in_motion(&mut world, pod, &self.templates);
         }

@@ -151,7 +151,7 @@ pub fn evict(
             ),
         ));
     }
-    store.delete_pod(key, eviction.grace_period_seconds.unwrap_or(own_grace_seconds), now);
+    store.evict_pod(key, eviction.grace_period_seconds.unwrap_or(own_grace_seconds), now);
     Ok(charged)
 }
 

@@ -80,6 +80,8 @@ pub struct Template {
     pub spread: bool,
     /// Each pod of a StatefulSet can run only on its node in `placed`, as with a local disk. The label `host` names that node.
     pub tied: bool,
+    /// Pods with a higher one may preempt others.
+    pub priority: i32,
     /// Only for the pods of a real cluster.
     pub extremes: Option<Extremes>,
 }
@@ -106,6 +108,7 @@ impl Template {
             node_selector: None,
             spread: false,
             tied: false,
+            priority: 0,
             extremes: None,
         }
     }

@@ -229,8 +229,16 @@ impl Store {
     }
     /// Deletes a pod as the API server does: with a grace period if a kubelet runs it, else at once.
     pub fn delete_pod(&mut self, key: &PodKey, grace_seconds: i64, now: Timestamp) {
+        self.delete_or_evict(key, grace_seconds, false, now);
+    }
+    /// Deletes a pod as the Eviction API does, which leaves a condition on it.
+    pub fn evict_pod(&mut self, key: &PodKey, grace_seconds: i64, now: Timestamp) {
+        self.delete_or_evict(key, grace_seconds, true, now);
+    }
+    fn delete_or_evict(&mut self, key: &PodKey, grace_seconds: i64, evicts: bool, now: Timestamp) {
         let Some(pod) = self.cluster.pod(key).cloned() else { return };
         if pod.node.is_none() || pod.finished() || grace_seconds == 0 {
+            self.edit_pod(key, |pod| pod.was_evicted |= evicts);
             self.end_pod(key, now);
             return;
         }
@@ -240,6 +248,7 @@ impl Store {
         if pod.deletion.is_none_or(|deletion| until < deletion.at) {
             self.edit_pod(key, |pod| {
                 pod.deletion = Some(Deletion { at: until, grace_seconds, cut_short: true });
+                pod.was_evicted |= evicts;
             });
         }
     }

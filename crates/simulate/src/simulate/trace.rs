@@ -49,8 +49,8 @@ pub enum TraceEvent {
     /// The agent has asked for the reboot of a node.
     #[cfg(any(test, feature = "faults"))]
     RebootAsked { node: Arc<Node> },
-    /// The server has deleted a pod for a plan. `pod` is its state before.
-    Deleted { process: usize, pod: Arc<Pod> },
+    /// A process of the controller, or else the helper, has deleted a pod. `pod` is its state before.
+    Deleted { process: Option<usize>, pod: Arc<Pod>, is_restart: bool },
     /// A process of the controller, or else the helper, has patched a pod for its move.
     PodPatched { process: Option<usize>, patch: Box<PodPatch> },
     /// A Job has been started. Its pod ends at `ends_at`.

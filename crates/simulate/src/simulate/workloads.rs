@@ -9,7 +9,7 @@ use super::case::Doubt;
 use super::components::{Owner, PodState, Roles, Seen};
 use super::databases::with_role;
 use super::operators::write_budget_of;
-use super::owners::{is_migrated, remove_pod, role, wake_owner};
+use super::owners::{is_migrated, remove_pod, role};
 use super::setup::{MoveStrategy, OwnerKind, Template, WorkloadSetup, cpus, labels};
 use super::state::{Event, WorldState};
 use super::store::whole_second;
@@ -79,7 +79,11 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
         template_node: None,
         update_revision: None,
         replica_failure: None,
-        ordinals: Ordinals { start: 0, parallel: setup.kind == OwnerKind::StatefulSet { parallel: true } },
+        ordinals: Ordinals {
+            start: 0,
+            rolls: false,
+            parallel: setup.kind == OwnerKind::StatefulSet { parallel: true },
+        },
         surge: Surge {
             max: if kind == WorkloadKind::Deployment { setup.max_surge } else { 0 },
             ..Surge::default()
@@ -155,7 +159,7 @@ pub(super) fn set_scale(world: &mut WorldState, workload: &str, replicas: i32) {
             workload.surge.extra_replica = false;
         });
     }
-    wake_owner(world, workload);
+    super::owners::wake_owner(world, workload);
 }
 
 pub(super) fn sync_owner(world: &mut WorldState, key: &str) {
@@ -350,6 +354,10 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         grace_seconds: u32::try_from(template.grace_seconds).unwrap_or(0),
         owner: owner.reference.clone(),
         deletion: None,
+        was_evicted: false,
+        restart_mark: None,
+        read_only_claims: 0,
+        has_exclusive_disk: false,
         placement: Some(Arc::new(placement(&template))),
         protection: template.protected.then(|| Box::new(do_not_disrupt())),
         finalizers: template.finalizer.iter().map(|_| Text::from("example.com/hold")).collect(),
@@ -443,6 +451,8 @@ fn like(model: &Pod, name: &str, uid: Text, now: Timestamp) -> Pod {
         ready: false,
         running: Running::default(),
         deletion: None,
+        was_evicted: false,
+        restart_mark: None,
         trouble: None,
         unschedulable: None,
         deletion_cost: 0,
@@ -481,6 +491,7 @@ fn placement(template: &Template) -> Placement {
         terms: Vec::new(),
         tolerations: template.tolerates_cordon.then_some(cordon).into_iter().collect(),
         requests: cpus(template.requests),
+        priority: template.priority,
         apart: template.spread.then_some(siblings).into_iter().collect(),
         ..Placement::default()
     }

@@ -107,7 +107,7 @@ pub fn describe(now: Timestamp, fact: &TraceEvent) -> Option<String> {
             )
         }
         TraceEvent::RebootAsked { node } => format!("the agent asks for the reboot of {}", node.name),
-        TraceEvent::Deleted { process, pod } => format!("process {process} deletes {}", pod.uid),
+        TraceEvent::Deleted { process, pod, .. } => format!("process {process:?} deletes {}", pod.uid),
         TraceEvent::PodPatched { process, patch } => {
             format!("process {process:?} patches {}: {:?}", patch.pod.name, patch.step)
         }

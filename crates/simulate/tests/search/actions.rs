@@ -2,9 +2,9 @@
 
 use drainplan_explain::memory::JobView;
 use drainplan_model::api::{DrainPlan, IntOrPercent, JobPhase, NodePhase, NodeStatus, Then, WaitFor, names};
-use drainplan_model::cluster::Node;
+use drainplan_model::cluster::{Claim, Node};
 use drainplan_planner::planner::agent::{self, Step};
-use drainplan_planner::planner::{Claim, has_drained_label};
+use drainplan_planner::planner::has_drained_label;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use serde_json::json;
 

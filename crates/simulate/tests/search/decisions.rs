@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex};
 
 use drainplan_explain::memory::{CheckAnswer, Heartbeat, JobView, Memory, Permission};
 use drainplan_model::api::{CheckResult, DrainPlan, DrainPlanStatus, NodePhase, Problem, names};
-use drainplan_model::cluster::{Cluster, Node, Pod, PodPhase, Running, Text};
-use drainplan_planner::planner::{Cache, Claim, Decisions, JobAction, Plans, Request, Settings, decide};
+use drainplan_model::cluster::{Claim, Cluster, Node, Pod, PodPhase, Running, Text};
+use drainplan_planner::planner::{Cache, Decisions, JobAction, Plans, Request, Settings, decide};
 use jiff::SignedDuration;
 use kube::ResourceExt as _;
 

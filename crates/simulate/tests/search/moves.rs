@@ -3,14 +3,15 @@
 //! The helpers make the real decision. Each is killed after each decision, so it remembers nothing, and its patches arrive at any later
 //! time or never. The status of a PDB is always up to date here; the fuzzer has its delay.
 
-use std::sync::Arc;
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex};
 
 use drainplan_explain::budget;
 use drainplan_explain::explain::{Clock, Explainer, Thresholds};
 use drainplan_explain::memory::Memory;
 use drainplan_model::api::names;
 use drainplan_model::cluster::{
-    Amount, Cluster, Labels, Move, Node, Ordinals, OwnerRef, Pdb, PdbStatus, Pod, PodKey, PodPhase, Running,
+    Amount, Cluster, Labels, Move, Node, Ordinals, OwnerRef, Pdb, PdbStatus, Pod, PodPhase, Running,
     Selector, Surge, Workload, WorkloadKind,
 };
 use drainplan_planner::planner::{Helper, MoveEnd, MoveStep, PodPatch, decide_moves};
@@ -85,7 +86,17 @@ enum Action {
     ScaleDown,
 }
 
-struct Search(Setup, u8);
+struct Search(Setup, u8, Mutex<HashMap<Objects, Arc<Answers>>>);
+
+/// The pods, the replicas, the ReplicaSets and the cordons of a state. Many states differ only in the patches that are on their way.
+type Objects = (Vec<Replica>, usize, [usize; 2], [Option<bool>; 2]);
+
+/// What a helper and the API server make of these objects.
+struct Answers {
+    patches: Vec<(u8, Step)>,
+    /// The pods whose eviction would succeed.
+    evictable: Vec<u8>,
+}
 
 impl State {
     fn of_set(&self, set: usize) -> impl Iterator<Item = &Replica> {
@@ -184,6 +195,7 @@ impl State {
                 MoveStep::HandOver { .. } => Step::HandOver,
                 MoveStep::HandBack { end, .. } => Step::HandBack { removes: end == MoveEnd::Removal },
                 MoveStep::DeleteFirst(is_set) => Step::DeleteFirst(is_set),
+                MoveStep::Mark(_) => unreachable!("these helpers restart no pod"),
             };
             (patch.uid.parse().expect("an id"), step)
         };
@@ -264,6 +276,8 @@ fn record(id: u8, set: usize) -> Move {
         since: NOW,
         replicas: 1,
         awaits_karpenter: false,
+        for_speed: false,
+        by: None,
     }
 }
 
@@ -295,10 +309,22 @@ fn workload(own: &OwnerRef, replicas: i32, owner: Option<OwnerRef>) -> Workload 
 }
 
 impl Search {
+    fn answers(&self, state: &State) -> Arc<Answers> {
+        let objects = (state.pods.clone(), state.replicas, state.sets, state.cordoned);
+        let mut known = self.2.lock().expect("no panic");
+        let answers = known.entry(objects).or_insert_with(|| {
+            let cluster = state.cluster(self.0);
+            let evictable = cluster.pods().filter(|pod| budget::verdict(&cluster, pod).cause.evicts());
+            let evictable = evictable.map(|pod| pod.uid.parse().expect("an id")).collect();
+            Arc::new(Answers { patches: State::decide(&cluster), evictable })
+        });
+        Arc::clone(answers)
+    }
+
     /// Returns what happens by itself.
     fn natural(&self, state: &State) -> Vec<Action> {
-        let cluster = state.cluster(self.0);
-        let has_patches = !State::decide(&cluster).is_empty();
+        let answers = self.answers(state);
+        let has_patches = !answers.patches.is_empty();
         let mut actions = Vec::new();
         for (helper, sent) in state.sent.iter().enumerate().take(self.0.helpers) {
             actions.extend(if sent.is_empty() {
@@ -312,11 +338,8 @@ impl Search {
         actions.extend((state.sets != state.wanted_sets()).then_some(Action::SyncDeployment));
         actions.extend((0..2).filter(|node| state.cordoned[*node].is_none()).map(Action::Cordon));
         for pod in &state.pods {
-            let object = cluster
-                .pod(&PodKey { namespace: "shop".into(), name: pod.id.to_string().into() })
-                .expect("the pod");
             actions.extend((!pod.ready).then_some(Action::BecomeReady(pod.id)));
-            let is_evicted = state.is_cordoned(pod.node) && budget::verdict(&cluster, object).cause.evicts();
+            let is_evicted = state.is_cordoned(pod.node) && answers.evictable.contains(&pod.id);
             actions.extend(is_evicted.then_some(Action::Evict(pod.id)));
         }
         actions
@@ -362,7 +385,7 @@ impl Model for Search {
     fn next_state(&self, before: &State, action: Action) -> Option<State> {
         let mut state = before.clone();
         match action {
-            Action::Decide(helper) => state.sent[helper] = State::decide(&before.cluster(self.0)),
+            Action::Decide(helper) => state.sent[helper].clone_from(&self.answers(before).patches),
             Action::Arrive(helper) => {
                 let patch = state.sent[helper].remove(0);
                 state.arrive(self.0, patch);
@@ -392,7 +415,7 @@ impl Model for Search {
 
 /// Returns the number of states, or the broken promise in one line and then the way to it.
 pub fn search(setup: Setup, disturbances: u8) -> Result<usize, String> {
-    let checker = Search(setup, disturbances).checker().spawn_bfs().join();
+    let checker = Search(setup, disturbances, Mutex::default()).checker().spawn_bfs().join();
     let Some(path) = checker.discovery(PROMISES) else { return Ok(checker.unique_state_count()) };
     let broken = path.last_state().broken.unwrap_or_default();
     Err(format!(

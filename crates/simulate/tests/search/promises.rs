@@ -1,8 +1,8 @@
 //! The promises, checked against the truth about the machines.
 
 use drainplan_model::api::names;
-use drainplan_model::cluster::Node;
-use drainplan_planner::planner::{Claim, CordonedNode, has_drained_label, selects};
+use drainplan_model::cluster::{Claim, Node};
+use drainplan_planner::planner::{CordonedNode, has_drained_label, selects};
 
 use crate::coverage::rules;
 use crate::decisions::reports_error;

@@ -14,7 +14,7 @@ use crate::budget;
 use crate::cluster::{Cluster, ObjectKind, Pdb, Pod, PodKey};
 use crate::explain::{Clock, Explainer, Thresholds, Wait};
 use crate::memory::Memory;
-use crate::planner::{MoveStep, cause_of_end, decide_moves, extra_replica};
+use crate::planner::{cause_of_end, decide_moves, extra_replica};
 
 /// How many Ready and unready pods of a budget are judged. The others wait for the same reason.
 const MAX_JUDGED: usize = 3;
@@ -85,14 +85,11 @@ impl Present {
         for budget in budgets.filter(|budget| !mistaken.contains(&budget.key())) {
             present.judge(cluster, &explainer, budget);
         }
-        for patch in decide_moves(&explainer, &memory.attempts, None).patches {
-            if let MoveStep::HandBack { end, .. } = &patch.step {
-                let PodKey { namespace, name } = &patch.pod;
-                present.overdue_moves.push(format!(
-                    "Pod {namespace}/{name} should be back in its ReplicaSet, because {}.",
-                    cause_of_end(end)
-                ));
-            }
+        for (PodKey { namespace, name }, end) in decide_moves(&explainer, &memory.attempts, None).endings {
+            let cause = cause_of_end(&end);
+            present
+                .overdue_moves
+                .push(format!("Pod {namespace}/{name} should be back in its ReplicaSet, because {cause}."));
         }
         let mut scaled: Vec<_> = cluster.workloads().filter(|of| of.surge.extra_replica).collect();
         scaled.sort_by_key(|of| (&of.namespace, &of.name));
@@ -169,7 +166,7 @@ fn held_from_karpenter<'c>(cluster: &'c Cluster, budget: &'c Pdb) -> Option<&'c 
 /// Returns the worst reason why pods wait for a budget, in a plan that refuses no pod itself.
 fn worst_wait(cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) -> Option<Wait> {
     let evicts_all =
-        PodRule { action: Some(PodAction::Evict), allow: Loss::ALL.to_vec(), ..PodRule::default() };
+        PodRule { action: Some(PodAction::Evict), allow: Loss::BY_EVICTION.to_vec(), ..PodRule::default() };
     let policy = PodPolicy { rules: vec![evicts_all], ..PodPolicy::default() };
     let is_evicted =
         |pod: &&Arc<Pod>| pod.node.is_some() && !pod.stays() && !pod.terminating() && !pod.finished();

@@ -88,7 +88,8 @@ pub fn simulate(
 fn flags(arguments: &args::Forecast, question: &UpgradeQuestion) -> Vec<String> {
     let times = [("--termination", arguments.termination), ("--startup", arguments.startup)];
     let times = times.into_iter().filter_map(|(flag, time)| Some(format!("{flag} {}s", time?.0.as_secs())));
-    times.chain(question.changes.unblocks.then(|| "--unblock".to_owned())).collect()
+    let help = [("--unblock", question.changes.unblocks), ("--restart", question.changes.restarts)];
+    times.chain(help.into_iter().filter(|(_, is_given)| *is_given).map(|(flag, _)| flag.to_owned())).collect()
 }
 
 /// Leads from the forecast of a plan to that of a provider, if the flags only select nodes of that provider.

@@ -15,9 +15,9 @@ use crate::cli::show::problems::Pen;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table::paragraph;
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::forecast::{self, Forecast, NoForecast, NodeForecast, Question};
-use crate::planner::{Claim, Claimant, CordonedNode, impact_as_problems, refused_losses, selects, shows};
+use crate::planner::{Claimant, CordonedNode, impact_as_problems, refused_losses, selects, shows};
 
 pub struct Preview<'a> {
     question: &'a Question,
@@ -256,7 +256,7 @@ impl<'a> Preview<'a> {
             let flag = match loss {
                 Loss::EmptyDir => Some("--delete-emptydir-data"),
                 Loss::Unmanaged => Some("--force"),
-                Loss::NodeData | Loss::Protected => None,
+                Loss::NodeData | Loss::Protected | Loss::Restart => None,
             };
             let remedies = &mut problem.message.remedies;
             if let Some(rules) = remedies.first_mut() {

@@ -16,13 +16,13 @@ use crate::cli::show::plan_summary::PlanSummary;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, warn};
 use crate::cli::terminal::table::{self, Table, paragraph};
-use crate::cluster::{Cluster, DrainSign};
+use crate::cluster::{Claim, Cluster, DrainSign};
 use crate::explain::{Clock, Explainer, Thresholds};
 use crate::forecast::span;
 use crate::forecast::upgrade::Provider;
 use crate::memory::Memory;
 use crate::other_drains::{Blocker, MarkedNode, Stuck};
-use crate::planner::{Claim, CordonedNode, MoveStep, decide_moves, remedies};
+use crate::planner::{CordonedNode, decide_moves, remedies};
 
 /// How many nodes and how many blockers the text shows.
 const MAX_NODES: usize = 20;
@@ -85,9 +85,8 @@ struct PodReport {
 
 fn has_overdue_move(cluster: &Cluster, now: Timestamp) -> bool {
     let (memory, clock, thresholds) = (Memory::default(), Clock::new(now), Thresholds::default());
-    let patches =
-        decide_moves(&Explainer::new(cluster, &memory, &clock, &thresholds), &memory.attempts, None).patches;
-    patches.iter().any(|patch| matches!(patch.step, MoveStep::HandBack { .. }))
+    let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+    !decide_moves(&explainer, &memory.attempts, None).endings.is_empty()
 }
 
 pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {

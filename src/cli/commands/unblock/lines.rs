@@ -9,9 +9,10 @@ use crate::api::{Command, Remedy, visible_line};
 use crate::cli::show::problems::{Pen, text_of};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::table::padded;
-use crate::planner::HelpedWorkload;
+use crate::planner::{HelpedRestart, HelpedWorkload, remedies};
 
-pub const FOOTER: &str = "No Deployment or PDB is changed. Press Ctrl-C when the drains have ended.";
+pub const FOOTER: &str = "No workload or PDB is changed. Press Ctrl-C when the drains have ended.";
+const DISCONNECTED: &str = "The API server does not answer. No move or restart begins or ends until it does, and the extra pods go on serving.";
 /// Longer names push their row to the right.
 const MAX_NAME: usize = 40;
 
@@ -22,48 +23,66 @@ struct Row {
     rank: u8,
     name: String,
     text: String,
+    /// What would free a workload that stays blocked.
+    remedy: Option<Remedy>,
 }
 
 impl Row {
     fn new(rank: u8, workload: &HelpedWorkload, text: &str) -> Self {
         let name = visible_line(&format!("{}/{}", workload.namespace, workload.name)).into_owned();
-        Self { rank, name, text: visible_line(text).into_owned() }
+        Self { rank, name, text: visible_line(text).into_owned(), remedy: remedies::restart(workload) }
     }
 
     /// Says what would happen in a drain.
     fn before(workload: &HelpedWorkload) -> Self {
         let (pods, budgets) = (count(workload.held_pods, "pod"), budgets(workload));
-        match &workload.obstacle {
-            Some(why) => Self::new(0, workload, &format!("stays blocked by {budgets}: {why}")),
-            None if workload.deletes => Self::new(
+        let (rank, text) = match (&workload.obstacle, &workload.restart) {
+            (Some(why), _) => return Self::new(0, workload, &format!("stays blocked by {budgets}: {why}")),
+            (None, Some(HelpedRestart { cause, cost, .. })) => {
+                (1, format!("restart of {pods} under {budgets}, one at a time, because {cause}; {cost}"))
+            }
+            (None, None) if workload.deletes => (
                 1,
-                workload,
-                &format!(
+                format!(
                     "deletion of {pods} after the replacement has started, because {budgets} can allow no eviction"
                 ),
             ),
-            None => Self::new(3, workload, &format!("{pods} under {budgets}")),
-        }
+            (None, None) => (3, format!("{pods} under {budgets}")),
+        };
+        let paths = Vec::from_iter(&workload.empty_dirs);
+        let volumes = if paths.is_empty() {
+            String::new()
+        } else {
+            format!("; the emptyDir data in {} is lost", list(&paths))
+        };
+        Self::new(rank, workload, &(text + &volumes))
     }
 
     /// Says what happens now.
     fn during(workload: &HelpedWorkload) -> Self {
-        let HelpedWorkload { extra_pods, ready_pods, .. } = *workload;
-        let extra = count(extra_pods, "extra pod");
-        match (&workload.obstacle, &workload.delay) {
-            (Some(_), _) if extra_pods == 0 => Self::before(workload),
-            (_, Some(why)) if extra_pods == 0 => {
-                Self::new(1, workload, &format!("no replacement starts now: {why}"))
+        let HelpedWorkload { extra_pods, ready_pods, allows_eviction, deletes, .. } = *workload;
+        let (extra, held) = (count(extra_pods, "extra pod"), count(workload.held_pods, "pod"));
+        let restarts = extra_pods == 0 && workload.restart.is_some();
+        let (rank, text) = match (&workload.obstacle, &workload.delay) {
+            (Some(_), _) if extra_pods == 0 => return Self::before(workload),
+            (_, Some(why)) if restarts => {
+                (2, format!("{held} to restart; the next one waits, because {why}"))
             }
-            (_, Some(why)) if ready_pods == 0 => Self::new(1, workload, &format!("{extra}; {why}")),
-            _ if extra_pods == 0 => {
-                Self::new(2, workload, &format!("{} waiting", count(workload.held_pods, "pod")))
-            }
-            _ if ready_pods == extra_pods && !workload.deletes => {
-                Self::new(3, workload, &format!("{extra}; the PDB now allows an eviction"))
-            }
-            _ => Self::new(2, workload, &format!("{extra}; {} Ready", count(ready_pods, "replacement"))),
-        }
+            _ if restarts => (2, format!("{held} to restart")),
+            (_, Some(why)) if extra_pods == 0 => (1, format!("no replacement starts now: {why}")),
+            _ if extra_pods == 0 => (2, format!("{held} waiting")),
+            _ if allows_eviction && !deletes => (3, format!("{extra}; the PDB now allows an eviction")),
+            (_, Some(why)) if ready_pods == 0 => (1, format!("{extra}; {why}")),
+            _ if ready_pods == extra_pods && !deletes => (
+                2,
+                format!(
+                    "{extra}; {} Ready, but the PDB allows no eviction now",
+                    count(ready_pods, "replacement")
+                ),
+            ),
+            _ => (2, format!("{extra}; {} Ready", count(ready_pods, "replacement"))),
+        };
+        Self::new(rank, workload, &text)
     }
 
     fn lines(&self, width: usize, layout: &Layout) -> Vec<String> {
@@ -75,11 +94,14 @@ impl Row {
         };
         let pen = Pen { layout, wording: layout.wording() };
         let head = format!("{mark} {}  ", padded(&self.name, width));
-        if head.chars().count() * 2 > layout.width {
-            let rest = pen.prose("    ", &style, &self.text, usize::MAX);
-            return [vec![layout.paint(&style, head.trim_end())], rest].concat();
-        }
-        pen.prose(&head, &style, &pen.wording.sentence(&self.text), usize::MAX)
+        let mut lines = if head.chars().count() * 2 > layout.width {
+            [vec![layout.paint(&style, head.trim_end())], pen.prose("    ", &style, &self.text, usize::MAX)]
+                .concat()
+        } else {
+            pen.prose(&head, &style, &pen.wording.sentence(&self.text), usize::MAX)
+        };
+        lines.extend(self.remedy.iter().flat_map(|remedy| pen.remedy(remedy)));
+        lines
     }
 }
 
@@ -113,16 +135,12 @@ fn of_nodes(nodes: &[String]) -> String {
 /// Lists what the command would move and what it cannot, on any selected node.
 pub fn preview(nodes: &[String], workloads: &[HelpedWorkload], layout: &Layout) -> String {
     let helped = workloads.iter().filter(|workload| workload.obstacle.is_none()).count();
+    let restarts = workloads.iter().any(|workload| workload.obstacle.is_none() && workload.restart.is_some());
+    let help = if restarts { "A move or a restart can free" } else { "A replacement can start first for" };
     let verdict = match workloads.len() {
         0 => "No PDB needs help with its pods as they are now.".to_owned(),
-        all if all == helped => format!(
-            "A replacement can start first for {} that PDBs would hold in a drain.",
-            count(all, "workload")
-        ),
-        all => format!(
-            "A replacement can start first for {helped} of {} that PDBs would hold in a drain.",
-            count(all, "workload")
-        ),
+        all if all == helped => format!("{help} {} that PDBs would hold in a drain.", count(all, "workload")),
+        all => format!("{help} {helped} of {} that PDBs would hold in a drain.", count(all, "workload")),
     };
     let mut lines = prose(&format!("{verdict} {}", of_nodes(nodes)), layout);
     if !workloads.is_empty() {
@@ -138,10 +156,16 @@ pub fn preview(nodes: &[String], workloads: &[HelpedWorkload], layout: &Layout) 
 }
 
 /// Says to what the user agrees. More workloads than the listed ones may need help later.
-pub fn consequences(layout: &Layout) -> String {
-    let text = "Until Ctrl-C, replacements start first on each selected node that is cordoned or drained, also for workloads that \
-                block later. Where no eviction can succeed, the ReplicaSet then deletes the old pod.";
-    text_of(&prose(text, layout))
+pub fn consequences(restarts: bool, layout: &Layout) -> String {
+    let moves = "Until Ctrl-C, replacements start first on each selected node that is being emptied, also for workloads that block \
+                 later. Where no eviction can succeed, the ReplicaSet then deletes the old pod.";
+    let others = " Pods that cannot run twice are deleted one at a time, in each namespace that allows it.";
+    text_of(&prose(&[moves, if restarts { others } else { "" }].concat(), layout))
+}
+
+/// Returns the live view while nothing is known about the workloads.
+pub fn disconnected(layout: &Layout) -> Vec<String> {
+    Pen { layout, wording: layout.wording() }.prose("✗ ", &Style::new().red(), DISCONNECTED, usize::MAX)
 }
 
 /// Returns the live view.
@@ -171,6 +195,12 @@ pub fn note(text: &str, layout: &Layout) -> String {
 pub struct Told(BTreeMap<String, Row>);
 
 impl Told {
+    /// Returns the line about a lost API server. All rows follow again when it is back.
+    pub fn disconnected(&mut self, layout: &Layout) -> String {
+        self.0.values_mut().for_each(|row| row.text.clear());
+        text_of(&disconnected(&Layout { width: usize::MAX, ..layout.clone() }))
+    }
+
     /// Returns one line for each row that has changed.
     pub fn changes(&mut self, workloads: &[HelpedWorkload], layout: &Layout) -> String {
         let layout = &Layout { width: usize::MAX, ..layout.clone() };
@@ -178,8 +208,12 @@ impl Told {
         let before = std::mem::replace(&mut self.0, present);
         let changed = self.0.values().filter(|row| before.get(&row.name) != Some(row)).cloned();
         let ended = before.keys().filter(|name| !self.0.contains_key(*name));
-        let ended =
-            ended.map(|name| Row { rank: 3, name: name.clone(), text: "needs no more help".to_owned() });
+        let ended = ended.map(|name| Row {
+            rank: 3,
+            name: name.clone(),
+            text: "needs no more help".to_owned(),
+            remedy: None,
+        });
         text_of(&changed.chain(ended).flat_map(|row| row.lines(0, layout)).collect::<Vec<_>>())
     }
 }

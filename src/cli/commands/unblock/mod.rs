@@ -1,4 +1,4 @@
-//! `kubectl drainplan unblock`: starts replacements first while somebody else drains.
+//! `kubectl drainplan unblock`: moves and restarts pods while somebody else drains.
 
 mod lines;
 
@@ -10,18 +10,17 @@ use serde::Serialize;
 
 use crate::api::PlanDuration;
 use crate::api::words::count;
+use crate::cli::args::Global;
 use crate::cli::args::unblock::Unblock;
-use crate::cli::args::{Global, Scope};
 use crate::cli::read::live::USER_AGENT;
-use crate::cli::read::source::Source;
+use crate::cli::read::source::{self, Source};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, confirm, say, warn};
 use crate::cli::terminal::screen::{Screen, Spinner};
 use crate::cluster::Cluster;
-use crate::controller::command::on_interrupt;
 use crate::controller::command::unblock::{News, Unblocker};
 use crate::explain::{Clock, Explainer, Thresholds};
-use crate::memory::Memory;
+use crate::memory::{Memory, Right};
 use crate::planner::{HelpedWorkload, Helper, HelperMode, MoveStep, Namespaces, preview_moves};
 use lines::Told;
 
@@ -40,6 +39,7 @@ struct Preview {
 #[serde(rename_all = "camelCase")]
 struct Done {
     moves: usize,
+    restarts: usize,
     handed_back: usize,
 }
 
@@ -47,7 +47,7 @@ pub async fn run(global: &Global, arguments: &Unblock) -> anyhow::Result<Outcome
     let helper = helper(global, arguments);
     let source = Source::open(global).await?;
     let Source::Live(live) = &source else {
-        return listed(global, &Preview::of(&source.read(&Scope::All).await?, &helper, source.now())?);
+        return listed(global, &Preview::of(&source::for_forecast(&source).await?, &helper, source.now())?);
     };
     say(global.output, &live.context_line());
     let spinner = Spinner::start("reading the cluster");
@@ -66,19 +66,20 @@ pub async fn run(global: &Global, arguments: &Unblock) -> anyhow::Result<Outcome
     if arguments.dry_run {
         return listed(global, &preview);
     }
-    if !unblocker.may_patch(global.namespace.as_deref()).await? {
+    let (right, verbs) =
+        if arguments.restart { (Right::Delete, "patch and delete") } else { (Right::Surge, "patch") };
+    let namespace = global.namespace.as_deref();
+    if !unblocker.may(right, namespace).await? {
         bail!(
-            "you may not patch pods in {}; manifests/plugin/unblock-role.yaml has the rights",
-            global
-                .namespace
-                .as_ref()
+            "you may not {verbs} pods in {}; manifests/plugin/unblock-role.yaml has the rights",
+            namespace
                 .map_or("all namespaces: choose one with -n".to_owned(), |name| format!("namespace {name}"))
         );
     }
     let layout = Layout::new(global);
     say(global.output, &(lines::preview(&preview.leaving_nodes, &preview.workloads, &layout) + "\n"));
     if !arguments.yes {
-        say(global.output, &lines::consequences(&layout));
+        say(global.output, &lines::consequences(arguments.restart, &layout));
     }
     if !arguments.yes && !confirm("Continue?")? {
         return Ok(Outcome::success("Nothing was changed.\n".to_owned()));
@@ -91,11 +92,13 @@ pub async fn run(global: &Global, arguments: &Unblock) -> anyhow::Result<Outcome
     followed?;
     done.handed_back = handed_back?;
     Outcome::of(global.output, &done, Exit::Success, || {
-        let started = format!("Started {} first", count(done.moves, "replacement"));
-        match done.handed_back {
-            0 => format!("{started}.\n"),
-            pods => format!("{started}, and handed {} back at the end.\n", count(pods, "pod")),
-        }
+        let mut parts = vec![format!("Started {} first", count(done.moves, "replacement"))];
+        parts.extend((done.restarts > 0).then(|| format!("restarted {}", count(done.restarts, "pod"))));
+        parts.extend(
+            (done.handed_back > 0)
+                .then(|| format!("handed {} back at the end", count(done.handed_back, "pod"))),
+        );
+        parts.join(", and ") + ".\n"
     })
 }
 
@@ -109,7 +112,8 @@ fn helper(global: &Global, arguments: &Unblock) -> Helper {
             .as_ref()
             .map(|it| it.0.as_ref().map_or(SignedDuration::MAX, PlanDuration::value)),
         deletes_data: arguments.delete_emptydir_data,
-        mode: HelperMode::Move,
+        restarts: arguments.restart,
+        ..Helper::default()
     }
 }
 
@@ -154,7 +158,7 @@ async fn follow(
     unblocker: &mut Unblocker,
     done: &mut Done,
 ) -> anyhow::Result<()> {
-    let interrupt = on_interrupt()?;
+    let interrupt = unblocker.on_interrupt(warn)?;
     let layout = Layout::new(global);
     let mut screen = Screen::open(global.output);
     if screen.is_none() {
@@ -178,6 +182,24 @@ async fn follow(
                 }
                 continue;
             }
+            News::Disconnected => {
+                match &mut screen {
+                    Some(screen) => {
+                        screen.draw(|size| lines::disconnected(&layout.live(size, Timestamp::now())));
+                    }
+                    None => say(global.output, &told.disconnected(&layout)),
+                }
+                continue;
+            }
+            News::Restarted(deletion, Ok(())) => {
+                done.restarts += 1;
+                deletion
+                    .events
+                    .first()
+                    .iter()
+                    .for_each(|it| say(global.output, &lines::note(&it.note, &layout)));
+                continue;
+            }
             News::Patched(patch, Ok(())) => {
                 done.moves += usize::from(matches!(patch.step, MoveStep::HandOver { .. }));
                 if let (MoveStep::HandBack { .. }, Some(event)) = (&patch.step, patch.events.first()) {
@@ -185,11 +207,21 @@ async fn follow(
                 }
                 continue;
             }
-            News::Patched(_, Err(failure)) if failure.has_changed() || failure.code == Some(404) => continue,
+            News::Patched(_, Err(failure)) | News::Restarted(_, Err(failure))
+                if failure.has_changed() || failure.code == Some(404) =>
+            {
+                continue;
+            }
+            News::Restarted(deletion, Err(failure)) => {
+                format!(
+                    "cannot delete pod {}/{}: {}",
+                    deletion.pod.namespace, deletion.pod.name, failure.message
+                )
+            }
             News::Patched(patch, Err(failure)) => {
                 format!("cannot patch pod {}/{}: {}", patch.pod.namespace, patch.pod.name, failure.message)
             }
-            News::Forbidden(namespace) => format!("you may not patch pods in namespace {namespace}"),
+            News::Forbidden(why) => why,
         };
         if warned.insert(warning.clone()) {
             warn(&warning);

@@ -18,8 +18,8 @@ use tokio::time::{Instant, sleep_until};
 
 use super::api_worker::ApiWorker;
 use crate::api::{DrainPlan, Then, names};
-use crate::cluster::{Cluster, Node, Text};
-use crate::planner::{Claim, Decision, Request, has_drained_label, has_pending_taint, selects};
+use crate::cluster::{Claim, Cluster, Node, Text};
+use crate::planner::{Decision, Request, has_drained_label, has_pending_taint, selects};
 use crate::reconciler::{Failure, PlanStore};
 
 const PLANNED: &str = "MaintenancePlanned";

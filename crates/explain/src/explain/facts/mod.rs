@@ -5,6 +5,7 @@ pub mod deletions;
 pub mod moves;
 pub mod owners;
 pub mod refusals;
+pub mod restarts;
 pub mod stateful_sets;
 pub mod storage;
 pub mod unready;

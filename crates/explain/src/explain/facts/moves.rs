@@ -6,13 +6,14 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::budget::BudgetDetails;
 use super::{owners, unready};
-use crate::api::words::count;
-use crate::api::{after, names};
+use crate::api::words::{count, list};
+use crate::api::{Loss, NodeFate, after, names};
 use crate::budget;
-use crate::cluster::{Cluster, Pdb, Pod, PodPhase, Selector, Workload};
+use crate::cluster::{Cluster, Pdb, Pod, PodKey, PodPhase, Selector, Workload};
 use crate::explain::clock::Clock;
+use crate::explain::losses::losses;
 use crate::explain::messages;
-use crate::scheduler::is_tied_to;
+use crate::scheduler::{gathers_against, is_tied_to, may_get_new_node};
 
 /// A pod that has not been Ready for so long is not expected to recover.
 const UNREADY_FOR_GOOD: SignedDuration = SignedDuration::from_mins(10);
@@ -95,14 +96,22 @@ pub fn is_unready_for_good(pod: &Pod, clock: &Clock) -> bool {
         && (pod.is_failing() || since.is_some_and(|since| clock.has_come(after(since, UNREADY_FOR_GOOD))))
 }
 
-/// Returns how many pods of a budget will not be healthy without a repair.
-pub fn broken(details: &BudgetDetails<'_>, clock: &Clock) -> i32 {
-    let is_broken = |pod: &Pod| pod.is_failing() || is_unready_for_good(pod, clock);
-    i32::try_from(details.unhealthy.failing.iter().filter(|pod| is_broken(pod)).count()).unwrap_or(i32::MAX)
+/// Returns how many pods of a budget will not be healthy without a repair, or without a node that nobody adds.
+pub fn broken(cluster: &Cluster, details: &BudgetDetails<'_>, clock: &Clock) -> i32 {
+    let failing =
+        details.unhealthy.failing.iter().filter(|pod| pod.is_failing() || is_unready_for_good(pod, clock));
+    let pending =
+        details.unhealthy.unschedulable.iter().filter(|pod| has_no_node_for_good(cluster, pod, clock));
+    i32::try_from(failing.count() + pending.count()).unwrap_or(i32::MAX)
+}
+
+fn has_no_node_for_good(cluster: &Cluster, pod: &Pod, clock: &Clock) -> bool {
+    let has_waited = || pod.created.is_some_and(|created| clock.has_come(after(created, UNREADY_FOR_GOOD)));
+    pod.finds_no_node() && (!may_get_new_node(cluster, pod) || has_waited())
 }
 
 /// Returns the owners of a pod, or why the pod and its Deployment allow no move.
-pub fn owners<'a>(cluster: &'a Cluster, pod: &Pod) -> Result<Owners<'a>, String> {
+pub fn owners<'a>(cluster: &'a Cluster, pod: &Pod, clock: &Clock) -> Result<Owners<'a>, String> {
     let Some(owner) = &pod.owner else { return Err("the pod has no controller".to_owned()) };
     let name = || owners::top_name(cluster, owner);
     let Some(owners) = Owners::of(cluster, pod) else {
@@ -114,24 +123,18 @@ pub fn owners<'a>(cluster: &'a Cluster, pod: &Pod) -> Result<Owners<'a>, String>
     if owners.deployment.surge.max == 0 {
         return Err(format!("{} has the strategy Recreate, or maxSurge: 0", name()));
     }
-    if let Some(claim) = pod.lasting_claims().find(|claim| !cluster.volumes.is_shared(claim)) {
-        return Err(format!(
-            "the volume of PersistentVolumeClaim {} cannot be used on two nodes",
-            claim.name
-        ));
-    }
-    let node = pod.node.as_ref().and_then(|name| cluster.node(name));
-    if let Some(node) = node.filter(|node| is_tied_to(cluster, pod, node)) {
-        return Err(format!("the pod can run only on node {}", node.name));
+    // A replacement that runs has answered these questions.
+    if pod.moving.is_none()
+        && let Some(why) =
+            volume_without_twin(cluster, pod, clock).or_else(|| no_place(cluster, pod, owners, clock))
+    {
+        return Err(why);
     }
     if pod.deletion_cost != 0 && !pod.is_deleted_first() {
         return Err(format!(
             "the pod has a deletion cost of its own ({}), and the move would overwrite it",
             names::DELETION_COST
         ));
-    }
-    if pod.tolerates_cordon() {
-        return Err("the pod tolerates the cordon, so the new pod may run on the same node".to_owned());
     }
     let mut services = cluster.intermediaries().revision_services.iter();
     if let Some(service) =
@@ -145,6 +148,55 @@ pub fn owners<'a>(cluster: &'a Cluster, pod: &Pod) -> Result<Owners<'a>, String>
     }
     Ok(owners)
 }
+
+/// Names a volume that a twin of the pod on another node could not use, or in which it would find no data.
+fn volume_without_twin(cluster: &Cluster, pod: &Pod, clock: &Clock) -> Option<String> {
+    let losses = losses(cluster, pod, true, NodeFate::Deleted, clock);
+    if let Some(data) = losses.iter().find(|loss| loss.kind() == Loss::NodeData) {
+        return Some(format!("a second pod would serve without the data in {}", list(&data.details())));
+    }
+    let is_shared = |claim: &PodKey| {
+        let volume = cluster.volumes.of_claim(claim);
+        volume.is_some_and(|volume| volume.shared && (!volume.has_one_writer || pod.only_reads(claim)))
+    };
+    if let Some(claim) = pod.lasting_claims().find(|claim| !is_shared(claim)) {
+        return Some(format!(
+            "the volume of PersistentVolumeClaim {} cannot be used on two nodes",
+            claim.name
+        ));
+    }
+    pod.has_exclusive_disk
+        .then(|| "the disk that the pod names in spec.volumes cannot be used on two nodes".to_owned())
+}
+
+/// Says why the replacement of a pod would not run on another node, or not on a suitable one.
+fn no_place(cluster: &Cluster, pod: &Pod, owners: Owners<'_>, clock: &Clock) -> Option<String> {
+    let node = pod.node.as_ref().and_then(|name| cluster.node(name));
+    if let Some(node) = node.filter(|node| is_tied_to(cluster, pod, node)) {
+        return Some(format!("the pod can run only on node {}", node.name));
+    }
+    if pod.tolerates_cordon() {
+        return Some(RETURNS_TO_NODE.to_owned());
+    }
+    if cluster.extra_pods_of(&owners.deployment.uid).next().is_some() {
+        return None;
+    }
+    if let Some(pending) =
+        owners.active_pods(cluster).find(|other| has_no_node_for_good(cluster, other, clock))
+    {
+        return Some(format!("pod {} finds no node, and neither would a replacement", pending.name));
+    }
+    gathers_against(cluster, pod).map(|key| {
+        format!(
+            "all replicas could end up with the same {key}, because their topology spread counts the extra pod; add matchLabelKeys: \
+             [{}] to that constraint",
+            names::TEMPLATE_HASH
+        )
+    })
+}
+
+/// Why neither a move nor a restart frees the node of a pod.
+pub const RETURNS_TO_NODE: &str = "the pod tolerates the cordon, so the new pod may run on the same node";
 
 /// Returns why one of its budgets forbids the move of a pod.
 pub fn obstacle_of_budget(
@@ -179,7 +231,8 @@ pub fn obstacle_of_budget(
             other.name
         ));
     }
-    let broken = broken(details, clock);
+    // Its own replacement may be among them, and has its time.
+    let broken = if pod.moving.is_some() { 0 } else { broken(cluster, details, clock) };
     let needs_all = need == Need::Removal || best.healthy.saturating_sub(broken) < best.required;
     (pod.ready && broken > 0 && needs_all).then(|| {
         format!("PDB {} has {}, which one more pod does not make up for", name(), count(broken, "broken pod"))

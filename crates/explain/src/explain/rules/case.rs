@@ -7,6 +7,7 @@ use crate::budget::{Cause, Verdict};
 use crate::cluster::Pod;
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::moves::{Need, Owners};
+use crate::explain::facts::restarts::{AwaitedSibling, Restart};
 use crate::explain::judgement::Treatment;
 use crate::explain::losses::PodLoss;
 use crate::explain::snapshot::Snapshot;
@@ -29,6 +30,10 @@ pub struct Case<'p, 'a> {
     pub blocked_by: Option<Rc<BudgetDetails<'a>>>,
     /// Why the replacement of the pod has to start first, and the owners for that move or what forbids it. `None` if nobody moves pods.
     pub surge: Option<(Need, Result<Owners<'a>, String>)>,
+    /// Its restart, if nothing else can free it and the plan moves or restarts pods.
+    pub restart: Option<&'p Restart>,
+    /// Why that restart has to wait.
+    pub awaited_sibling: Option<&'p AwaitedSibling>,
     /// The first budgets of a pod that has several.
     pub overlapping: &'p [Rc<BudgetDetails<'a>>],
 }

@@ -11,6 +11,7 @@ mod plan;
 mod refused;
 mod refused_losses;
 mod replacements;
+mod restart;
 mod returns_to_node;
 mod shrunk;
 mod stale;
@@ -31,6 +32,7 @@ pub use operators::after_timeout;
 pub use plan::{
     DRAIN_LABEL, action, completion_limit, has_operator_rule, is_of_custom_daemon_set, losses_by, treatment,
 };
+pub use restart::granted as granted_restart;
 pub use returns_to_node::SKIP;
 pub use stale::unobserved_spec;
 pub use surge::is_moved as is_moved_by_surge;
@@ -50,6 +52,7 @@ pub const RULES: &[(Reason, Rule)] = &[
     (Reason::AwaitingOrder, |_| None),
     (Reason::Forbidden, refused::forbidden),
     (Reason::AwaitingSurge, surge::awaiting_surge),
+    (Reason::AwaitingRestart, restart::awaiting_restart),
     (Reason::MultipleBudgets, never_allows::multiple_budgets),
     (Reason::AwaitingOperator, operators::awaiting_operator),
     (Reason::BudgetSyncFailed, sync_failed::budget_sync_failed),
@@ -76,10 +79,11 @@ pub const RULES: &[(Reason, Rule)] = &[
 ];
 
 /// Reasons that follow from what is written in objects. They still block a pod when the plan allows its eviction.
-const WRITTEN: [Reason; 9] = [
+const WRITTEN: [Reason; 10] = [
     Reason::Unmanaged,
     Reason::LocalData,
     Reason::AwaitingCompletion,
+    Reason::AwaitingRestart,
     Reason::MultipleBudgets,
     Reason::AwaitingOperator,
     Reason::BudgetSyncFailed,
@@ -101,8 +105,12 @@ pub fn follows_from_namespace(case: &Case<'_, '_>, waits: bool) -> bool {
     let is_one_of_many = case.policy.one_at_a_time().is_some()
         && case.verdict.cause == Cause::NoBudget
         && (waits || !one_at_a_time::has_all_pods(cluster, pod));
-    // Other nodes decide whether a pod returns.
-    !is_one_of_many && !pod.tolerates_cordon() && !has_volume_on_node(cluster, pod)
+    // Other nodes decide whether a pod returns, and whether it can be moved or restarted.
+    !is_one_of_many
+        && case.surge.is_none()
+        && case.restart.is_none()
+        && !pod.tolerates_cordon()
+        && !has_volume_on_node(cluster, pod)
 }
 
 /// Returns the first explanation among some reasons.
@@ -111,7 +119,7 @@ fn first(case: &Case<'_, '_>, among: impl Fn(Reason) -> bool) -> Option<(Reason,
         .iter()
         .filter(|(reason, _)| among(*reason))
         .find_map(|(reason, rule)| Some((*reason, rule(case)?)))?;
-    let found = surge::with_obstacle(case, reason, found);
+    let found = restart::with_offer(case, reason, surge::with_obstacle(case, reason, found));
     Some((reason, unless_deleted_anyway(case, with_next_blocker(case, reason, found))))
 }
 

@@ -1,7 +1,7 @@
 //! Evictions that the server refuses for a reason other than the budget.
 
 use super::case::Case;
-use super::surge;
+use super::{restart, surge};
 use crate::api::{Outlook, Reason, Remedy, compose};
 use crate::explain::facts::refusals::{Kind, between, guard, reason_of_answer};
 use crate::explain::judgement::{Explanation, Treatment};
@@ -51,7 +51,9 @@ fn eviction_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
                 remedy: Remedy::other(format!("grant {whom} the verb {verb} on {resource} (API group \"\")")),
             })
         }
-        Some(Permission::Granted | Permission::Unanswered) => surge::forbidden(case),
+        Some(Permission::Granted | Permission::Unanswered) => {
+            surge::forbidden(case).or_else(|| restart::forbidden(case))
+        }
         None => {
             let refusal = refusal(case, Kind::Forbidden)?;
             Some(Explanation {

@@ -116,7 +116,7 @@ fn awaited<'a>(case: &Case<'_, 'a>) -> Option<(Need, Owners<'a>)> {
 }
 
 /// Says why the pod is not simply evicted.
-fn cause(case: &Case<'_, '_>, need: Need) -> String {
+pub fn cause(case: &Case<'_, '_>, need: Need) -> String {
     let pod = case.pod;
     let Some(budget) = case.snapshot.cluster.budgets_of(pod).next() else {
         return "This is the only pod of its Deployment, and no PDB selects it".to_owned();

@@ -18,12 +18,26 @@ fn surging(mut world: World) -> World {
         since: jiff::Timestamp::UNIX_EPOCH,
         replicas: set.replicas,
         awaits_karpenter: false,
+        for_speed: false,
+        by: None,
     };
     world.cluster.apply_pod(Pod { owner: set.owner.clone(), moving: Some(Box::new(record)), ..pod });
     let surge = crate::cluster::Surge { max: 1, ..deployment.surge };
     world.cluster.apply_workload(Workload { replicas: 1, surge, ..deployment });
     world.cluster.apply_workload(Workload { replicas: 1, ..set });
     world.policy = serde_json::from_value(serde_json::json!({"surge": "WhenBlocked"})).unwrap();
+    world
+}
+
+/// Lets the plan and the namespace allow restarts.
+fn restarting(mut world: World) -> World {
+    let labels = crate::cluster::Labels::new([(crate::api::names::ALLOW_DELETE.into(), "true".into())]);
+    world.cluster.apply_namespace(crate::cluster::Namespace {
+        name: "shop".into(),
+        labels,
+        ..Default::default()
+    });
+    world.policy = crate::api::PodPolicy::allowing(&[crate::api::Loss::Restart]);
     world
 }
 
@@ -73,6 +87,13 @@ fn worlds() -> Vec<(&'static str, World, &'static str)> {
         ),
         ("BudgetExhausted/MayClear/creating", creating().budget("web", "maxUnavailable: 1"), "web-7d-0"),
         ("AwaitingSurge/MayClear", surging(creating()).budget("web", "minAvailable: 1"), "web-7d-0"),
+        (
+            "AwaitingRestart/MayClear",
+            restarting(
+                World::new().stateful_set("web", 2).crashing("web-1").budget("web", "maxUnavailable: 0"),
+            ),
+            "web-0",
+        ),
         ("MultipleBudgets/WillClear", just_written(web().budget("again", "maxUnavailable: 0")), "web-7d-0"),
         ("Forbidden/MayClear", refused::before_the_authorizer_is_asked(), "web-0"),
         (

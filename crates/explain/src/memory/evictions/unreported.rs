@@ -6,13 +6,9 @@ use super::state::{Evictions, UnreportedEviction};
 use crate::cluster::Text;
 
 impl Evictions {
-    /// Records that a pod was deleted at the deadline of its node. The next status counts it like an eviction.
-    pub fn deleted_at_deadline(&mut self, pod: Text, node: Text) {
-        self.unreported.entry(node.clone()).or_default().insert(UnreportedEviction {
-            pod,
-            node,
-            owner: None,
-        });
+    /// Records that a pod was deleted past its budgets. The next status counts it like an eviction.
+    pub fn deleted(&mut self, pod: Text, node: Text, owner: Option<Text>) {
+        self.unreported.entry(node.clone()).or_default().insert(UnreportedEviction { pod, node, owner });
     }
     /// Returns the number of accepted evictions from a node that no written status contains yet.
     #[must_use]

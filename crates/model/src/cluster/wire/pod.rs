@@ -111,11 +111,12 @@ struct Volume {
     aws_elastic_block_store: Option<IgnoredAny>,
     azure_disk: Option<IgnoredAny>,
     cinder: Option<IgnoredAny>,
-    gce_persistent_disk: Option<IgnoredAny>,
-    iscsi: Option<IgnoredAny>,
+    fc: Option<Disk>,
+    gce_persistent_disk: Option<Disk>,
+    iscsi: Option<Disk>,
     #[serde(rename = "portworxVolume")]
     portworx: Option<IgnoredAny>,
-    rbd: Option<IgnoredAny>,
+    rbd: Option<Disk>,
     #[serde(rename = "vsphereVolume")]
     vsphere: Option<IgnoredAny>,
 }
@@ -125,6 +126,16 @@ struct Volume {
 struct ClaimSource {
     #[serde(deserialize_with = "or_default")]
     claim_name: SmolStr,
+    #[serde(deserialize_with = "or_default")]
+    read_only: bool,
+}
+
+/// A disk that several nodes can read at the same time.
+#[derive(Debug, Clone, Copy, Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct Disk {
+    #[serde(deserialize_with = "or_default")]
+    read_only: bool,
 }
 
 impl Spec {
@@ -183,9 +194,24 @@ impl Spec {
 impl Volume {
     /// Whether it names a disk that the scheduler looks at (`volumerestrictions`, `nodevolumelimits`).
     fn is_disk(&self) -> bool {
-        let of_clouds =
-            [self.aws_elastic_block_store, self.azure_disk, self.cinder, self.gce_persistent_disk];
-        of_clouds.iter().chain(&[self.iscsi, self.portworx, self.rbd, self.vsphere]).any(Option::is_some)
+        self.is_disk_for_one_node()
+            || [self.gce_persistent_disk, self.iscsi, self.rbd].iter().any(Option::is_some)
+    }
+
+    fn is_disk_for_one_node(&self) -> bool {
+        [self.aws_elastic_block_store, self.azure_disk, self.cinder, self.portworx, self.vsphere]
+            .iter()
+            .any(Option::is_some)
+    }
+
+    /// Whether it names a disk that no other node can use while the pod runs.
+    fn is_exclusive_disk(&self) -> bool {
+        let mut readable = [self.fc, self.gce_persistent_disk, self.iscsi, self.rbd].into_iter().flatten();
+        self.is_disk_for_one_node() || readable.any(|disk| !disk.read_only)
+    }
+
+    fn is_read_only_claim(&self) -> bool {
+        self.persistent_volume_claim.as_ref().is_some_and(|source| source.read_only)
     }
 
     /// Returns the name of its claim. The claim of an ephemeral volume is named after the pod
@@ -261,6 +287,11 @@ impl Status {
     /// Returns since when a condition is True.
     fn true_since(&self, kind: &str) -> Option<Timestamp> {
         condition(&self.conditions, kind).filter(|found| found.status == "True")?.since
+    }
+
+    fn shows_eviction(&self) -> bool {
+        let disruption = condition(&self.conditions, "DisruptionTarget");
+        disruption.is_some_and(|found| found.status == "True" && found.reason == "EvictionByEvictionAPI")
     }
 
     fn running(&self) -> Running {
@@ -346,13 +377,8 @@ impl WirePod {
             };
             wanted.read(&labels, interner)
         };
-        let deletion = metadata.deletion_timestamp.map(|at| {
-            let grace_seconds = metadata.deletion_grace_period_seconds.unwrap_or_default();
-            let deletion = Deletion { at, grace_seconds, cut_short: false };
-            let was_running = |container: &Container| !container.had_ended(deletion.requested_at());
-            Deletion { cut_short: status.container_statuses.iter().any(was_running), ..deletion }
-        });
         let ephemeral = spec.volumes.iter().filter(|volume| volume.ephemeral.is_some()).count();
+        let read_only = spec.volumes.iter().filter(|volume| volume.is_read_only_claim()).count();
         let failures = metadata.annotations.kept.get(INDEX_FAILURES);
         let cost = metadata.annotations.kept.get(names::DELETION_COST);
         Pod {
@@ -380,7 +406,9 @@ impl WirePod {
             pre_stop: pre_stop.unwrap_or_default(),
             grace_seconds: seconds(spec.termination_grace_period_seconds.unwrap_or(DEFAULT_GRACE_SECONDS)),
             owner: metadata.controller(interner, known.and_then(|known| known.owner.as_ref())),
-            deletion,
+            deletion: deletion(&metadata, &status),
+            was_evicted: status.shows_eviction(),
+            restart_mark: restart_mark(&metadata),
             finalizers: texts(metadata.finalizers.iter(), interner),
             mirror: metadata.annotations.kept.contains_key(MIRROR),
             deletion_cost: cost.and_then(|cost| cost.parse().ok()).unwrap_or(0),
@@ -388,6 +416,8 @@ impl WirePod {
             local_volumes: interner.volumes(local_volumes),
             index_failures: failures.and_then(|count| count.parse().ok()).unwrap_or(0),
             claims: claims(&metadata.name, &spec.volumes, known),
+            read_only_claims: u8::try_from(read_only).unwrap_or(u8::MAX),
+            has_exclusive_disk: spec.volumes.iter().any(Volume::is_exclusive_disk),
             ephemeral_claims: u8::try_from(ephemeral).unwrap_or(u8::MAX),
             specified,
             restart_policy: restart_policy(&spec.restart_policy),
@@ -397,8 +427,19 @@ impl WirePod {
     }
 }
 
+fn deletion(metadata: &Meta, status: &Status) -> Option<Deletion> {
+    let grace_seconds = metadata.deletion_grace_period_seconds.unwrap_or_default();
+    let deletion = Deletion { at: metadata.deletion_timestamp?, grace_seconds, cut_short: false };
+    let was_running = |container: &Container| !container.had_ended(deletion.requested_at());
+    Some(Deletion { cut_short: status.container_statuses.iter().any(was_running), ..deletion })
+}
+
 fn moving(metadata: &Meta) -> Option<Box<Move>> {
     Move::parse(metadata.annotations.kept.get(names::MOVE)?, &metadata.uid).map(Box::new)
+}
+
+fn restart_mark(metadata: &Meta) -> Option<u32> {
+    Some(metadata.annotations.kept.get(names::RESTART)?.parse().map_or(0, Running::seconds))
 }
 
 /// Limits a grace period. Kubernetes accepts any number, and treats a negative one as 1.
@@ -461,12 +502,11 @@ fn texts<'a>(texts: impl Iterator<Item = &'a SmolStr>, interner: &mut Interner) 
     texts.map(|text| interner.text(text)).collect()
 }
 
-/// Returns the names of the claims, which do not change.
+/// Returns the names of the claims, which do not change: first the read-only ones, and last those of ephemeral volumes.
 fn claims(pod: &str, volumes: &[Volume], known: Option<&Pod>) -> Box<[Text]> {
-    let of_kind =
-        |is_ephemeral| volumes.iter().filter(move |volume| volume.ephemeral.is_some() == is_ephemeral);
-    let claims: Vec<SmolStr> =
-        of_kind(false).chain(of_kind(true)).filter_map(|volume| volume.claim(pod)).collect();
+    let mut volumes: Vec<&Volume> = volumes.iter().collect();
+    volumes.sort_by_key(|volume| (volume.ephemeral.is_some(), !volume.is_read_only_claim()));
+    let claims: Vec<SmolStr> = volumes.into_iter().filter_map(|volume| volume.claim(pod)).collect();
     match known {
         Some(known) if known.claims.iter().map(AsRef::as_ref).eq(claims.iter().map(SmolStr::as_str)) => {
             known.claims.clone()

@@ -145,6 +145,9 @@ impl WireVolumeAttachment {
 impl WirePersistentVolume {
     pub(super) fn into_volume(self, interner: &mut Interner) -> PersistentVolume {
         let Self { metadata, spec, status } = self;
+        let has_mode = |wanted: &str| spec.access_modes.iter().any(|mode| mode == wanted);
+        let shared = has_mode("ReadWriteMany") || has_mode("ReadOnlyMany");
+        let has_one_writer = has_mode("ReadWriteOnce") && !has_mode("ReadWriteMany");
         let driver = spec.driver().map(|driver| interner.text(driver));
         let claim = spec.claim_ref.map(|claim| PodKey {
             namespace: interner.text(&claim.namespace),
@@ -155,7 +158,8 @@ impl WirePersistentVolume {
             uid: metadata.uid("PersistentVolume"),
             claim,
             nodes: spec.node_affinity.required.read(interner),
-            shared: spec.access_modes.iter().any(|mode| mode.ends_with("Many")),
+            shared,
+            has_one_writer,
             driver,
             handle: spec.csi.and_then(|csi| csi.volume_handle),
             has_zone_label: ZONE_LABELS.iter().any(|label| metadata.labels.contains_key(*label)),

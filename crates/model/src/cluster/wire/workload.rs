@@ -63,6 +63,11 @@ struct RollingUpdate {
 }
 
 impl Strategy {
+    /// Whether a StatefulSet replaces all its pods after a change of its template.
+    fn rolls_all_pods(&self) -> bool {
+        self.kind != "OnDelete" && self.rolling_update.partition.unwrap_or(0) == 0
+    }
+
     /// Returns how many more pods a rollout may run. A percentage is rounded up; the default is 25%.
     fn max_surge(&self, replicas: i32) -> u32 {
         if !matches!(self.kind.as_str(), "" | "RollingUpdate") {
@@ -154,7 +159,11 @@ impl WireWorkload {
             update_revision: (!status.update_revision.is_empty()
                 && spec.update_strategy.rolling_update.partition.unwrap_or(0) < replicas)
                 .then(|| interner.text(&status.update_revision)),
-            ordinals: Ordinals { start: spec.ordinals.start, parallel: spec.pod_management == "Parallel" },
+            ordinals: Ordinals {
+                start: spec.ordinals.start,
+                parallel: spec.pod_management == "Parallel",
+                rolls: spec.update_strategy.rolls_all_pods(),
+            },
             surge: Surge {
                 max: if is_deployment { spec.strategy.max_surge(replicas) } else { 0 },
                 // A move begins with at least one replica, so the last one is never an extra one.

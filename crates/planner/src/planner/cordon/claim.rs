@@ -4,13 +4,12 @@ use std::collections::BTreeMap;
 
 use super::node_patch::Patch;
 use crate::api::names;
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::planner::decision::mode::Mode;
 use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::maintenance::marks::holds_plans;
 use crate::planner::maintenance::record::NodeRecord;
 use crate::planner::maintenance::request::WorkRequest;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers::{self, Keeper};
 use crate::planner::stored::marks::{self, Mark, has_drained_label};
 use crate::planner::stored::plan_state::NodeState;

@@ -6,8 +6,7 @@ use std::fmt;
 use serde::Serialize;
 
 use crate::api::words::list;
-use crate::cluster::{Cluster, Node};
-use crate::planner::stored::claims::Claim;
+use crate::cluster::{Claim, Cluster, Node};
 use crate::planner::stored::keepers::{self, Keeper};
 
 /// A node that drainplan has cordoned. Scripts read its JSON, so its keys stay.

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use jiff::SignedDuration;
 
+use crate::api::{Eviction, Loss, PodPolicy, PodRule};
 use crate::cluster::{Cluster, Labels, Selector, Text};
+use crate::explain::policy_of_helper;
 
 /// `kubectl drainplan unblock`, or the controller with `--unblock-namespaces`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -13,9 +15,27 @@ pub struct Helper {
     pub namespaces: Namespaces,
     /// How long the drain of a node may take, if not as long as its provider allows by default.
     pub timeout: Option<SignedDuration>,
-    /// Whether a ReplicaSet may delete a pod with local data.
+    /// Whether a pod with emptyDir volumes may be deleted.
     pub deletes_data: bool,
+    /// Whether pods are restarted that no move can free.
+    pub restarts: bool,
+    /// Whether it is the controller. Nobody has told the controller that a drain is coming, and nobody ends its moves with Ctrl-C.
+    pub is_unattended: bool,
     pub mode: HelperMode,
+}
+
+impl Helper {
+    /// Returns the rules for the pods that it has deleted. No drainer decides about their emptyDir volumes.
+    #[must_use]
+    pub fn policy_to_delete(&self) -> PodPolicy {
+        let flags = [(self.deletes_data, Loss::EmptyDir), (self.restarts, Loss::Restart)];
+        let allow = flags.into_iter().filter_map(|(is_given, loss)| is_given.then_some(loss)).collect();
+        PodPolicy {
+            empty_dir: Some(Eviction::IfMarkedSafe),
+            rules: vec![PodRule { allow, ..PodRule::default() }],
+            ..policy_of_helper()
+        }
+    }
 }
 
 /// The namespaces whose pods a helper moves.
@@ -68,10 +88,32 @@ pub struct HelpedWorkload {
     pub ready_pods: usize,
     /// Whether no eviction can succeed, so that its ReplicaSet deletes the pods.
     pub deletes: bool,
-    /// Why a replacement cannot start first.
+    /// Whether the status of its PDB allows the eviction of an extra pod now.
+    pub allows_eviction: bool,
+    /// The mount paths of the emptyDir volumes that these pods lose when they leave.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub empty_dirs: BTreeSet<String>,
+    /// The restart that frees the pods, or that would with consent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub restart: Option<HelpedRestart>,
+    /// Why the pods stay blocked.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub obstacle: Option<String>,
-    /// Why the next move has not begun yet, or why a replacement does not start.
+    /// Why the next move or restart has not begun yet, or why a replacement does not start.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delay: Option<String>,
+}
+
+/// The restart of the pods of a workload. Scripts read its JSON, so its keys stay.
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct HelpedRestart {
+    /// Why no replacement can start first.
+    pub cause: String,
+    /// For how long the workload is down, or short of a pod.
+    pub cost: String,
+    /// Whether the helper runs without `--restart`.
+    pub needs_flag: bool,
+    /// Whether the namespace lacks the label that allows deletions.
+    pub needs_label: bool,
 }

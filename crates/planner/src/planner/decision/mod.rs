@@ -5,5 +5,6 @@ pub mod helper;
 pub mod input;
 pub mod mode;
 pub mod output;
+pub mod pod_deletion;
 pub mod pod_patch;
 pub mod request;

@@ -1,14 +1,16 @@
-//! The patches by which a pod leaves its ReplicaSet and returns to it.
+//! The patches by which a pod leaves its ReplicaSet and returns to it, or is marked for its restart.
 
 use std::sync::Arc;
 
+use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use kube::core::ObjectMeta;
 use serde_json::{Value, json};
 
 use super::event::PlanEvent;
 use crate::api::names;
-use crate::cluster::{Move, OwnerRef, Pod, PodKey, Text};
+use crate::api::words::instant;
+use crate::cluster::{Move, OwnerRef, Pod, PodKey, Running, Text};
 use crate::memory::Place;
 
 /// One patch of a pod.
@@ -34,6 +36,8 @@ pub enum MoveStep {
     HandBack { record: Move, end: MoveEnd },
     /// The pod gets the lowest deletion cost, or loses it.
     DeleteFirst(bool),
+    /// The pod gets the mark of a restart with this time, or loses it.
+    Mark(Option<Timestamp>),
 }
 
 /// Why a pod goes back.
@@ -48,6 +52,12 @@ pub enum MoveEnd {
     Surplus,
     /// The helper ends.
     Stop,
+    /// Its PDB, its plan or its namespace no longer gives a reason for the move.
+    Unwanted(&'static str),
+    /// No such move would begin now.
+    Forbidden(String),
+    /// No drainer has evicted a pod, although the PDB allowed that.
+    Unused,
     /// Karpenter works on other nodes. This attempt does not count.
     Postponed,
     Failed(String),
@@ -55,7 +65,8 @@ pub enum MoveEnd {
 
 impl MoveStep {
     /// All results of [`Self::name`].
-    pub const NAMES: [&str; 6] = ["begun", "removed", "failed", "ended", "marked", "unmarked"];
+    pub const NAMES: [&str; 8] =
+        ["begun", "removed", "failed", "ended", "marked", "unmarked", "announced", "withdrawn"];
 
     /// Returns a word for each kind of step, for logs and metrics.
     #[must_use]
@@ -67,6 +78,8 @@ impl MoveStep {
             Self::HandBack { .. } => "ended",
             Self::DeleteFirst(true) => "marked",
             Self::DeleteFirst(false) => "unmarked",
+            Self::Mark(Some(_)) => "announced",
+            Self::Mark(None) => "withdrawn",
         }
     }
 
@@ -75,8 +88,8 @@ impl MoveStep {
         matches!(self, Self::DeleteFirst(true) | Self::HandBack { end: MoveEnd::Removal, .. })
     }
 
-    /// Whether a pod with this controller, move and deletion cost is still in the state for which the step was chosen.
-    fn fits(&self, controller: Option<&str>, moving: Option<&Move>, cost: i32) -> bool {
+    /// Whether a pod with this controller, move, deletion cost and mark is still in the state for which the step was chosen.
+    fn fits(&self, controller: Option<&str>, moving: Option<&Move>, cost: i32, is_marked: bool) -> bool {
         let has_own_cost = cost != 0 && cost != names::DELETED_FIRST;
         match self {
             Self::HandOver { record, .. } => controller == Some(&record.replica_set_uid) && !has_own_cost,
@@ -85,6 +98,7 @@ impl MoveStep {
             }
             Self::DeleteFirst(true) => cost == 0 && moving.is_none(),
             Self::DeleteFirst(false) => cost == names::DELETED_FIRST,
+            Self::Mark(since) => since.is_some() != is_marked,
         }
     }
 }
@@ -96,7 +110,12 @@ impl PodPatch {
         let controller = pod.owner.as_ref().map(|owner| &*owner.uid);
         if pod.uid != self.uid
             || pod.terminating()
-            || !self.step.fits(controller, pod.moving.as_deref(), pod.deletion_cost)
+            || !self.step.fits(
+                controller,
+                pod.moving.as_deref(),
+                pod.deletion_cost,
+                pod.restart_mark.is_some(),
+            )
         {
             return None;
         }
@@ -109,6 +128,9 @@ impl PodPatch {
             },
             MoveStep::HandBack { .. } => pod.handed_back(),
             MoveStep::DeleteFirst(_) => pod.clone(),
+            MoveStep::Mark(since) => {
+                return Some(Pod { restart_mark: since.map(Running::seconds), ..pod.clone() });
+            }
         };
         if self.step.deletes_first() || pod.is_deleted_first() {
             patched.deletion_cost = if self.step.deletes_first() { names::DELETED_FIRST } else { 0 };
@@ -124,9 +146,10 @@ impl PodPatch {
         let moving = annotation(names::MOVE).and_then(|text| Move::parse(text, &self.uid));
         let (controllers, others): (Vec<&OwnerReference>, Vec<_>) =
             metadata.owner_references.iter().flatten().partition(|owner| owner.controller == Some(true));
+        let controller = controllers.first().map(|owner| &*owner.uid);
         if metadata.uid.as_deref() != Some(&self.uid)
             || metadata.deletion_timestamp.is_some()
-            || !self.step.fits(controllers.first().map(|owner| &*owner.uid), moving.as_ref(), cost)
+            || !self.step.fits(controller, moving.as_ref(), cost, annotation(names::RESTART).is_some())
         {
             return None;
         }
@@ -146,9 +169,11 @@ impl PodPatch {
                 change(&record.owner(), record.pod_template_hash.as_ref(), None)
             }
             MoveStep::DeleteFirst(_) => json!({"annotations": {}}),
+            MoveStep::Mark(since) => json!({"annotations": {names::RESTART: since.map(instant)}}),
         };
         let fields = patch.as_object_mut()?;
-        if self.step.deletes_first() || cost == names::DELETED_FIRST {
+        let has_our_cost = cost == names::DELETED_FIRST && !matches!(self.step, MoveStep::Mark(_));
+        if self.step.deletes_first() || has_our_cost {
             let cost = self.step.deletes_first().then(|| names::DELETED_FIRST.to_string());
             fields
                 .get_mut("annotations")?

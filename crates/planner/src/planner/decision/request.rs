@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use kube::core::ObjectMeta;
 
 use super::event::PlanEvent;
+use super::pod_deletion::PodDeletion;
 use super::pod_patch::PodPatch;
 use crate::api::{DrainPlan, DrainPlanStatus, JobStatus};
 use crate::cluster::{BudgetKey, OwnerRef, PodKey, Text};
@@ -28,7 +29,7 @@ pub enum Request {
     PatchNode { node: Text, change: NodeChange, patch: serde_json::Value },
     /// Evict a pod.
     Evict(Evict),
-    /// Take a step of the move of a pod.
+    /// Take a step of the move of a pod, or change the mark of its restart.
     PatchPod(Box<PodPatch>),
     /// Delete a pod, whatever its budgets say.
     Delete(Box<PodDeletion>),
@@ -137,19 +138,6 @@ pub enum JobAction {
     Withdraw,
     /// Give it a time to live if it has ended, and delete it if not.
     Settle,
-}
-
-/// The deletion of a pod at the deadline of its node.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PodDeletion {
-    pub pod: PodKey,
-    /// The uid of the pod. A new pod with the same name is another pod.
-    pub uid: Text,
-    pub node: Text,
-    /// The uid of the plan.
-    pub plan: String,
-    /// Events to publish once the pod is deleted.
-    pub events: Vec<PlanEvent>,
 }
 
 /// What a patch does to a node.

@@ -52,6 +52,7 @@ impl EvictablePods {
         let is_complete = |JudgedPod { pod, judgement, .. }: &JudgedPod| {
             memory.permissions.of(&pod.namespace).is_some()
                 && (!judgement.moved_by_surge || memory.surge_permissions.of(&pod.namespace).is_some())
+                && (!judgement.is_restarted || memory.delete_permissions.of(&pod.namespace).is_some())
                 && judgement.unread_scales.iter().all(was_read)
         };
         self.to_evict().all(is_complete)
@@ -176,6 +177,12 @@ impl JudgedPod {
             && !self.never_clears()
     }
 
+    /// Whether the pod is restarted when the other pods of its PDBs are available.
+    pub fn awaits_restart(&self) -> bool {
+        self.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingRestart)
+            && !self.never_clears()
+    }
+
     /// Whether the pod waits until somebody repairs something, and the plan does not delete it.
     pub fn needs_repair(&self) -> bool {
         use Reason::{
@@ -183,6 +190,7 @@ impl JudgedPod {
         };
         let (Some(wait), false) = (&self.judgement.wait, self.is_deleted_at_deadline) else { return false };
         wait.is_for_failed_replacement()
+            || (wait.reason == Reason::AwaitingRestart && wait.outlook == Outlook::MayClear)
             || matches!(
                 wait.reason,
                 BudgetStale | BudgetUnhealthy | KubeletUnreachable | ReplacementMissing | TerminatingOverdue

@@ -24,6 +24,8 @@ pub struct Impact {
     pub leaving_data: BTreeSet<String>,
     /// The workloads whose emptyDir volumes are deleted, with the mount paths.
     pub deleted_data: BTreeMap<String, BTreeSet<Text>>,
+    /// The workloads whose pods are restarted, with what that costs.
+    pub restarted: BTreeMap<String, String>,
 }
 
 impl Impact {
@@ -47,6 +49,7 @@ impl Impact {
         self.preempted.extend(other.preempted);
         self.not_recreated.extend(other.not_recreated);
         self.leaving_data.extend(other.leaving_data);
+        self.restarted.extend(other.restarted);
         for (workload, paths) in other.deleted_data {
             self.deleted_data.entry(workload).or_default().extend(paths);
         }
@@ -63,6 +66,7 @@ impl Impact {
             any(&self.not_recreated).map(impact::pods_not_recreated),
         ];
         let others = [
+            impact::pods_restarted(&self.restarted),
             impact::data_deleted(&self.deleted_data),
             any(&self.preempted).map(impact::pods_preempted),
             any(&self.lost_work).map(impact::work_lost),

@@ -63,7 +63,8 @@ fn stuck_nodes(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<StuckNode> {
         for DrainingNode { node, since, .. } in draft.actions.draining.iter().filter(|node| node.is_prepared)
         {
             let pods = draft.pods.get(node);
-            if !evicting.contains(node) && pods.is_some_and(|pods| is_stuck(ctx, pods)) {
+            let is_overdue = draft.state.nodes.get(node).is_some_and(|state| state.deleting_since.is_some());
+            if !is_overdue && !evicting.contains(node) && pods.is_some_and(|pods| is_stuck(ctx, pods)) {
                 stuck.push(StuckNode { node: node.clone(), plan: index, since: *since });
             }
         }

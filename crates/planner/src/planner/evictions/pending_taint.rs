@@ -10,13 +10,12 @@ use foldhash::HashSet;
 use jiff::SignedDuration;
 
 use crate::api::after;
-use crate::cluster::{Node, Placement, Text};
+use crate::cluster::{Claim, Node, Placement, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::node_patch;
 use crate::planner::decision::request::Request;
 use crate::planner::draft::parts::DrainingNode;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers;
 use crate::planner::stored::marks::{has_draining_taint, has_pending_taint};
 

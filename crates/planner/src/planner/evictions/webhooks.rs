@@ -132,6 +132,7 @@ fn is_evicted(judged: &JudgedPod) -> bool {
         && !judged.never_clears()
         && !judged.is_moved_by_operator()
         && !judged.judgement.moved_by_surge
+        && !judged.judgement.is_restarted
 }
 
 /// Whether a pod could be evicted in this decision. Any other wait says more.

@@ -3,7 +3,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{NodeReason, NodeSignal, WaitFor, compose, names};
-use crate::cluster::{Cluster, Node};
+use crate::cluster::{Claim, Cluster, Node};
 use crate::planner::agent;
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
@@ -11,7 +11,6 @@ use crate::planner::draft::plan::PlanDraft;
 use crate::planner::health::comparison::is_healthy;
 use crate::planner::messages::{self, remedies};
 use crate::planner::needs::selection::shows;
-use crate::planner::stored::claims::Claim;
 
 /// How long a pod of the reboot component may take to start.
 const STARTING: SignedDuration = SignedDuration::from_mins(2);

@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 
 use crate::api::{Message, NeedState, NodeReason, Then, WaitFor};
-use crate::cluster::{Node, Text};
+use crate::cluster::{Claim, Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::health::daemon_pods;
 use crate::planner::maintenance::request::WorkRequest;
 use crate::planner::messages::{self, remedies};
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers;
 use crate::planner::stored::marks::has_drained_label;
 use crate::planner::stored::plan_state::NodeState;

@@ -5,7 +5,7 @@ use crate::api::{
     DrainPlan, MaintenanceState, Message, NodePhase, NodeReason, Problem, StopEnd, StoppingNode,
     WarningReason, WorseNode, after, compose,
 };
-use crate::cluster::{Node, Text};
+use crate::cluster::{Claim, Node, Text};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::draft::findings::Stop;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
@@ -17,7 +17,6 @@ use crate::planner::maintenance::stop::{Prospect, WayOut};
 use crate::planner::messages::remedies::Rollback;
 use crate::planner::messages::{self, remedies};
 use crate::planner::needs::selection::{fault_on, selects};
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::last_result;
 use crate::planner::stored::plan_state::NodeState;
 use crate::planner::stored::seconds::as_stored;

@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::command_end;
 use crate::api::{JobStep, Message, NodeReason, NodeStage};
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::planner::context::Context;
 use crate::planner::cordon::claim;
 use crate::planner::decision::request::Request;
@@ -24,7 +24,6 @@ use crate::planner::node_step::jobs::{self, Unfinished};
 use crate::planner::node_step::step::Step;
 use crate::planner::node_step::transition::{Next, Requeue, Wait};
 use crate::planner::pods::{accepted_returns, judge, stranded, volumes};
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers;
 use crate::planner::stored::plan_state::NodeState;
 use crate::planner::windows::window_state::grace;
@@ -144,7 +143,7 @@ impl Drain<'_, '_> {
         Some(next)
     }
 
-    /// Judges the pods of the node, and holds back those that have to wait for others.
+    /// Judges the pods of the node.
     fn judge_pods(self, step: &mut Step) -> EvictablePods {
         let Self { draft, ctx, node, since, .. } = self;
         let state = &mut step.state;
@@ -156,22 +155,33 @@ impl Drain<'_, '_> {
         }
         step.pods_awaiting_status = returning_pods::update(ctx, since, state, &mut pods);
         step.refilled = returning_pods::refilled(draft, ctx, &node.name, state);
-        step.pods_awaiting_status.append(&mut operators::update(draft, ctx, node, state, &mut pods));
-        switchovers::update(draft, ctx, node, state, &mut pods);
-        step.requests.extend(balanced_pods::hold_back(draft, ctx, node, state, &mut pods));
-        last_pods::hold_back(ctx, &draft.policy, &mut pods);
-        surge::hold_back_others(draft, ctx, &mut pods);
-        if !draft.policy.evicts_others() {
-            stranded::hold_back_others(ctx, node, state, &mut pods);
+        // After the deadline, no pod waits for the sake of another one.
+        if state.deleting_since.is_none() {
+            self.hold_back(step, &mut pods);
         }
-        replacements::hold_back_pods(draft, ctx, since, &mut pods);
-        if node_by_node::hold_back(draft, ctx, node, &mut pods) {
+        pods.pods.iter().filter_map(|judged| judged.judgement.changes_at).for_each(|at| ctx.wake(at));
+        step.state.evicted =
+            step.state.evicted.saturating_add(ctx.memory.evictions.count_unreported(&node.name));
+        pods
+    }
+
+    /// Holds back the pods that have to wait for others.
+    fn hold_back(self, step: &mut Step, pods: &mut EvictablePods) {
+        let Self { draft, ctx, node, since, .. } = self;
+        let state = &mut step.state;
+        step.pods_awaiting_status.append(&mut operators::update(draft, ctx, node, state, pods));
+        switchovers::update(draft, ctx, node, state, pods);
+        step.requests.extend(balanced_pods::hold_back(draft, ctx, node, state, pods));
+        last_pods::hold_back(ctx, &draft.policy, pods);
+        surge::hold_back_others(draft, ctx, pods);
+        if !draft.policy.evicts_others() {
+            stranded::hold_back_others(ctx, node, state, pods);
+        }
+        replacements::hold_back_pods(draft, ctx, since, pods);
+        if node_by_node::hold_back(draft, ctx, node, pods) {
             // As with `kubectl drain`, the timeout of a node counts from its turn.
             state.set_paused(true);
         }
-        pods.pods.iter().filter_map(|judged| judged.judgement.changes_at).for_each(|at| ctx.wake(at));
-        state.evicted = state.evicted.saturating_add(ctx.memory.evictions.count_unreported(&node.name));
-        pods
     }
 
     /// Waits until the claim of a deleted plan or a killed command is gone. A new start in each decision would write each time.
@@ -256,7 +266,9 @@ impl Drain<'_, '_> {
         if let (Left::Pods, Next::Stay(wait)) = (left, &next) {
             if pods.pods.is_empty() {
                 step.requests.push(Request::ListPods { node: node.name.clone(), since });
-            } else if wait.stage == NodeStage::Evicting && draft.allows_evictions() {
+            } else if matches!(wait.stage, NodeStage::Evicting | NodeStage::Deleting)
+                && draft.allows_evictions()
+            {
                 step.draining = Some(DrainingNode { node: node.name.clone(), since, is_prepared: true });
             }
         }
@@ -292,11 +304,8 @@ impl Drain<'_, '_> {
 
     /// Deletes the pods that are left at the deadline, if the plan says so. Otherwise the node fails.
     fn at_deadline(self, step: &mut Step, left: &Left, pods: &EvictablePods) -> Next {
-        let Self { draft, ctx, node, .. } = self;
-        if !matches!(left, Left::Hold(_))
-            && let Some(deletions) = deadline::at_deadline(draft, ctx, node, &mut step.state, pods)
-        {
-            step.requests.extend(deletions);
+        let Self { draft, ctx, .. } = self;
+        if !matches!(left, Left::Hold(_)) && deadline::goes_on(draft, ctx, &mut step.state, pods) {
             let message = format!(
                 "not empty after {} (timeouts.node), so the plan deletes the pods that are left (onNodeTimeout: DeletePods)",
                 draft.plan.spec.node_timeout()

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::api::{Loss, PlanPhase, names};
-use crate::cluster::{Node, Pod, Text};
+use crate::cluster::{Claim, Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::node_patch::Patch;
 use crate::planner::decision::input::UnreadablePlan;
@@ -16,7 +16,6 @@ use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::maintenance::marks::holds_plans;
 use crate::planner::needs::selection::matcher;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::marks;
 
 /// The patches, and the plans that need their finalizer.

@@ -7,7 +7,7 @@ use jiff::SignedDuration;
 use kube::ResourceExt as _;
 
 use crate::api::{NodePhase, names};
-use crate::cluster::{Node, Text};
+use crate::cluster::{Claim, Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
 use crate::planner::cordon::release::{self, Ending};
 use crate::planner::cordon::{autoscaler, node_patch};
@@ -17,7 +17,6 @@ use crate::planner::decision::request::Request;
 use crate::planner::maintenance::marks::{holds_plans, unfinished_by};
 use crate::planner::maintenance::request::WorkRequest;
 use crate::planner::maintenance_steps::claim_end;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::plan_state::{KnownPlan, NodeState};
 use crate::planner::stored::{keepers, marks};
 

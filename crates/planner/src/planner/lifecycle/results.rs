@@ -3,13 +3,12 @@
 use std::collections::BTreeSet;
 
 use crate::api::{NodePhase, NodeReason};
-use crate::cluster::{Node, Text};
+use crate::cluster::{Claim, Node, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::results;
 use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::draft::parts::Actions;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers;
 use crate::planner::stored::last_result::{Outcome, Record};
 use crate::planner::stored::seconds::as_stored;

@@ -7,8 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::words::shorten;
 use crate::api::{Capacity, DrainPlan, MaintenanceState, WaitFor, names};
-use crate::cluster::{Node, Pod};
-use crate::planner::stored::claims::Claim;
+use crate::cluster::{Claim, Node, Pod};
 
 /// How long the pods must stay Ready after a reboot or an upgrade. A crashing container without a probe is Ready between its crashes.
 pub const SETTLING: SignedDuration = SignedDuration::from_secs(10);

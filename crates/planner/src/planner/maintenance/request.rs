@@ -6,8 +6,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::api::{WaitFor, names};
-use crate::cluster::Node;
-use crate::planner::stored::claims::Claim;
+use crate::cluster::{Claim, Node};
 use crate::planner::stored::plan_state::has_changed;
 
 /// The annotation [`names::ORDER`].

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use crate::api::{DrainPlan, MaintenanceState, Message, NodeStage, WaitFor, compose, names};
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::planner::cordon::failed::{self, Recovered};
 use crate::planner::cordon::node_patch::Patch;
 use crate::planner::cordon::results;
@@ -16,7 +16,6 @@ use crate::planner::maintenance::next::{Effect, Evidence};
 use crate::planner::maintenance::record::{Baseline, Failure, FailureKind, NodeRecord, Reach};
 use crate::planner::maintenance::status::Conclusion;
 use crate::planner::needs::selection::{fault_on, selects};
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers::{self, Keeper};
 use crate::planner::stored::seconds::as_stored;
 

@@ -9,7 +9,7 @@ use super::{begun, write};
 use crate::api::{
     DrainPlan, DrainPlanSpec, JobPhase, JobStatus, NodePhase, NodeReason, OnNodeTimeout, Then, WaitFor, names,
 };
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::planner::context::Context;
 use crate::planner::cordon::release::{Ending, Release};
 use crate::planner::health::comparison::is_healthy;
@@ -20,7 +20,6 @@ use crate::planner::maintenance::request::{self, WorkRequest};
 use crate::planner::maintenance::status::Conclusion;
 use crate::planner::needs::claimant::Claimant;
 use crate::planner::needs::selection::{fault_on, shows};
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers::{self, Keeper};
 use crate::planner::stored::marks::{has_drained_label, show_maintenance};
 use crate::planner::stored::plan_state::NodeState;

@@ -4,13 +4,12 @@ use jiff::Timestamp;
 
 use super::begun::has_started_job;
 use crate::api::{DrainPlanSpec, names};
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::Moment;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::maintenance::request::{self, WorkRequest};
 use crate::planner::node_step::step::Step;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers;
 use crate::planner::stored::marks::has_drained_label;
 use crate::planner::stored::plan_state::NodeState;

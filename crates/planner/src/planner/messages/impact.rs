@@ -108,6 +108,17 @@ pub fn pods_preempted(workloads: Vec<String>) -> Problem {
     impact(ImpactKind::PodsPreempted, summary, workloads, [Remedy::other(remedy)])
 }
 
+pub fn pods_restarted(workloads: &BTreeMap<String, String>) -> Option<Problem> {
+    let summary = format!(
+        "the pods of {} will be restarted one at a time, past their PDBs",
+        count(workloads.len(), "workload")
+    );
+    let objects: Vec<String> = workloads.iter().map(|(name, cost)| format!("{name} ({cost})")).collect();
+    let remedy = "to decide that themselves, their teams can write maxUnavailable: 1 into these PDBs";
+    (!objects.is_empty())
+        .then(|| impact(ImpactKind::PodsRestarted, summary, objects, [Remedy::other(remedy)]))
+}
+
 pub fn pods_not_recreated(workloads: Vec<String>) -> Problem {
     let summary = format!(
         "{} will not create evicted pods again, because an earlier pod is not Ready",

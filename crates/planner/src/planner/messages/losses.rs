@@ -30,7 +30,7 @@ pub fn refused(loss: Loss, workloads: usize, stays: bool, lines: Vec<String>) ->
             format!("{have} no controller that would create a new one"),
             "the pods that may be lost",
         ),
-        Loss::Protected => (
+        Loss::Protected | Loss::Restart => (
             Reason::Protected,
             "workload",
             format!("{are} protected from evictions"),
@@ -43,7 +43,7 @@ pub fn refused(loss: Loss, workloads: usize, stays: bool, lines: Vec<String>) ->
             "move data that matters to volumes that other nodes can use, or for a reboot tie its pod to the node with a nodeSelector \
              for kubernetes.io/hostname. Then keep"
         }
-        Loss::Unmanaged | Loss::Protected => "keep",
+        Loss::Unmanaged | Loss::Protected | Loss::Restart => "keep",
     };
     let text = format!("{instead} the rules of {which}, and add them to spec.pods.rules");
     let remedy = Remedy { lines, ..Remedy::edit_plan(text) };

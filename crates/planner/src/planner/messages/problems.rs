@@ -18,6 +18,7 @@ pub fn budget_blocks(reason: Reason, budgets: &[String], held: &str) -> Option<S
     let why = match reason {
         Reason::MultipleBudgets => "another PDB selects the same pod",
         Reason::AwaitingSurge => "the replacement of the pod has to start first",
+        Reason::AwaitingRestart => "the plan restarts its pods one at a time",
         Reason::AwaitingOperator => "an operator has to move the pod",
         Reason::BudgetSyncFailed => "Kubernetes cannot compute it",
         Reason::BudgetNeverAllows | Reason::BudgetCountsNone => "it can never allow an eviction",

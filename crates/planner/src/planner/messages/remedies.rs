@@ -7,6 +7,7 @@ use crate::api::{
     Command, DrainPlan, JobStatus, Problem, Reason, Remedy, RemedyKind, StopEnd, StoppingNode, names,
 };
 use crate::cluster::{GitManager, Pod};
+use crate::planner::decision::helper::{HelpedRestart, HelpedWorkload};
 
 // --- commands that only read ---
 
@@ -353,6 +354,26 @@ pub fn allow_deletions(namespace: &str) -> Remedy {
         "to allow the deletion",
         Command::kubectl(["label", "namespace", namespace, &label, "--overwrite"]),
     )
+}
+
+/// Offers the restart of a workload that stays blocked only for lack of consent.
+#[must_use]
+pub fn restart(workload: &HelpedWorkload) -> Option<Remedy> {
+    let HelpedWorkload { namespace, name, restart, .. } = workload;
+    let HelpedRestart { cost, needs_flag, needs_label, .. } = restart.as_ref()?;
+    let offer = format!("restart the pods of {namespace}/{name} one at a time, if you accept that {cost}");
+    match (needs_flag, needs_label) {
+        (false, false) => None,
+        (true, false) => Some(Remedy::run(offer, Command::drainplan(["unblock", "--restart"]))),
+        (false, true) => Some(Remedy {
+            text: format!("{offer}. Its namespace has to allow that"),
+            ..allow_deletions(namespace)
+        }),
+        (true, true) => Some(Remedy {
+            text: format!("{offer}. Run unblock with --restart, after its namespace has allowed that"),
+            ..allow_deletions(namespace)
+        }),
+    }
 }
 
 #[must_use]

@@ -1,6 +1,7 @@
-//! Sentences about pods whose replacement starts first.
+//! Sentences about pods whose replacement starts first, and about those that are restarted.
 
-use crate::api::words::list;
+use jiff::Timestamp;
+
 use crate::api::{Command, Message, Remedy, compose};
 use crate::cluster::Workload;
 use crate::explain::PodLoss;
@@ -8,20 +9,23 @@ use crate::memory::Setback;
 use crate::planner::decision::pod_patch::MoveEnd;
 
 pub const NO_ROOM_FOR_MOVE: &str = "no node has room for it beside the other pods that have to leave";
-pub const AWAITS_DRAIN: &str = "its HorizontalPodAutoscaler counts memory, so the replacement starts only when the node is being emptied";
 pub const UNUSED_MOVE: &str = "nobody has used the eviction that the PDB allowed, and the HorizontalPodAutoscaler would grow with the extra pod";
 pub const NOT_TAKEN: &str = "Karpenter has not begun within 10 minutes; its Events on the node say why";
-pub const NO_REMOVAL_IN_SERVICE: &str = "no eviction can succeed, and a ReplicaSet removes the pod only from a cordoned node, so cordon the drifted node";
-pub const NO_REMOVAL_WITH_DATA: &str = "no eviction can succeed, and the deletion of the pod would lose local data, which unblock --delete-emptydir-data allows";
+pub const NO_DELETION_IN_SERVICE: &str =
+    "only a deletion can free the pod, and on a node that has only drifted that needs a plan or a drain";
+pub const NO_REMOVAL_WITHOUT_DRAIN: &str = "no eviction can succeed, and the controller has a pod deleted only after it has seen an eviction or a drainer's taint on the node; kubectl drainplan unblock needs no such sign";
+pub const NO_REMOVAL_WITH_DATA: &str = "no eviction can succeed, and the deletion of the pod would lose the data in its emptyDir volumes, which unblock --delete-emptydir-data allows";
+pub const NO_ROOM_FOR_RESTART: &str =
+    "no node has room for the new pod beside the other pods that have to leave";
+pub const PLAN_MOVES_NO_POD: &str = "the plan has no pods.surge";
+pub const NEED_HAS_ENDED: &str = "no PDB needs the move any more";
+pub const PLAN_HAS_ENDED: &str = "its plan no longer moves pods from that node";
+pub const NAMESPACE_HAS_LEFT: &str = "its namespace no longer gets help";
 
 /// A helper may not let a pod go, because of these losses or because of its label.
 pub fn kept_from_move(refused: &[PodLoss]) -> String {
     match refused.last() {
         Some(PodLoss::Protected(annotation)) => format!("the pod is protected by {annotation}"),
-        Some(PodLoss::NodeData(volumes)) => format!(
-            "the replacement would not get the data in {}, and only unblock --delete-emptydir-data allows that loss",
-            list(volumes)
-        ),
         _ => "a label of the pod keeps drains from evicting it".to_owned(),
     }
 }
@@ -36,10 +40,28 @@ pub fn setback(setback: &Setback<'_>) -> Message {
     let next = setback
         .retry_at
         .map_or_else(|| "No attempt is left".into(), |at| compose!("The next one is at {}", at));
-    let Some((at, why)) = setback.failure else {
-        return compose!("the pod went back to its ReplicaSet each time. {}", next);
-    };
-    compose!("the last attempt failed at {}, because {why}. {}", at, next)
+    let Setback { failed_at, why, .. } = *setback;
+    compose!("the last attempt failed at {}, because {why}. {}", failed_at, next)
+}
+
+/// No drainer has used the last move.
+pub fn pause_when_unused(until: Timestamp) -> Message {
+    compose!(
+        "no drainer has used the last move. The next one begins at {}, or when the drains of its pool go on",
+        until
+    )
+}
+
+/// Adds to the message of a waiting pod that its restart finds no room.
+pub fn restart_lacks_room(message: &Message) -> Message {
+    compose!("{} But {NO_ROOM_FOR_RESTART}.", message)
+}
+
+/// A pod is deleted, because nothing else frees it.
+pub fn restarted(pod: &str, node: &str, budgets: &str, cost: &str) -> String {
+    format!(
+        "pod {pod} was restarted, because it has to leave node {node} and PDB {budgets} never allows an eviction; {cost}"
+    )
 }
 
 /// A pod is handed to its Deployment.
@@ -70,7 +92,9 @@ pub fn cause_of_end(end: &MoveEnd) -> &str {
         MoveEnd::Surplus => "its Deployment can use no such extra pod",
         MoveEnd::Stop => "the help for the drain has ended",
         MoveEnd::Postponed => "the budget of its NodePool has no room now",
-        MoveEnd::Failed(why) => why,
+        MoveEnd::Unused => "no drainer has used the eviction that its PDB allowed for ten minutes",
+        MoveEnd::Unwanted(why) => why,
+        MoveEnd::Forbidden(why) | MoveEnd::Failed(why) => why,
     }
 }
 

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use crate::api::{Outlook, after};
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::explain::Earlier;
 use crate::planner::context::Context;
 use crate::planner::cordon::node_patch;
@@ -11,7 +11,6 @@ use crate::planner::decision::request::Request;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::pods::load_balancers::balancers_of;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::marks::{self, NO_LOAD_BALANCERS};
 use crate::planner::stored::plan_state::NodeState;
 use crate::planner::stored::seconds::next_second;

@@ -1,56 +1,67 @@
 //! Deletes the pods that are left at the deadline of their node. `pods/deletions.rs` says which ones.
 
-use crate::api::EventReason;
-use crate::cluster::{Node, Pod};
+use crate::api::{EventReason, Reason};
+use crate::cluster::{Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
-use crate::planner::decision::request::{PodDeletion, Request};
+use crate::planner::decision::pod_deletion::PodDeletion;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::pods::deletions::{deadline, deletes, is_deleted};
 use crate::planner::stored::plan_state::NodeState;
 
-/// Returns the deletions for a node that has reached its deadline, or `None` if the node fails now.
-pub fn at_deadline(
+/// Whether a node that has reached its deadline gets the time to lose its pods by deletions. Otherwise it fails now.
+pub fn goes_on(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
-    node: &Node,
     state: &mut NodeState,
     pods: &EvictablePods,
-) -> Option<Vec<Request>> {
+) -> bool {
     let is_leaving = |judged: &JudgedPod| judged.pod.terminating() || is_deleted(ctx, judged);
-    let goes_on = if pods.pods.is_empty() {
-        // The API server has to confirm that, and volumes may still be attached.
-        state.deleting_since.is_some()
-    } else {
-        pods.pods.iter().any(is_leaving)
-    };
-    if !deletes(draft) || !draft.allows_evictions() || !goes_on {
-        return None;
+    // The API server has to confirm that the node is empty, and volumes may still be attached.
+    let may_become_empty = pods.pods.is_empty() || pods.to_evict().any(|judged| !judged.never_clears());
+    let has_work = pods.pods.iter().any(is_leaving) || (state.deleting_since.is_some() && may_become_empty);
+    if !deletes(draft) || !draft.allows_evictions() || !has_work {
+        return false;
     }
     state.deleting_since.get_or_insert(ctx.now);
     // Nobody waits for operators any more.
     state.awaited.clear();
     state.awaited_since = None;
-    let until = deadline(draft, state).filter(|until| *until > ctx.now)?;
-    ctx.wake(until);
-    let is_written = draft.written.node(&node.name).is_some_and(|written| written.deleting_since.is_some());
-    let left = pods.pods.iter().filter(|judged| is_written && !judged.pod.terminating());
-    let deletions = left
-        .filter(|judged| {
-            is_deleted(ctx, judged) && !ctx.memory.delete_permissions.denied(&judged.pod.namespace)
-        })
-        .map(|judged| Request::Delete(Box::new(deletion(draft, ctx, node, judged))));
-    Some(deletions.collect())
+    deadline(draft, state).is_some_and(|until| ctx.waits_until(until))
 }
 
-fn deletion(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, judged: &JudgedPod) -> PodDeletion {
+/// Returns the pods to delete from the nodes whose written status says so. A pod that can be evicted gets its eviction instead.
+pub fn deletions(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<PodDeletion> {
+    let is_deleting = |state: Option<&NodeState>| state.is_some_and(|state| state.deleting_since.is_some());
+    let nodes = draft.actions.draining.iter().map(|draining| &draining.node);
+    let nodes = nodes.filter(|name| {
+        is_deleting(draft.written.nodes.get(*name)) && is_deleting(draft.state.nodes.get(*name))
+    });
+    let is_held = |judged: &&JudgedPod| {
+        judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason != Reason::AwaitingOrder)
+            && is_deleted(ctx, judged)
+            && !ctx.memory.delete_permissions.denied(&judged.pod.namespace)
+            && !ctx.memory.evictions.is_in_flight(&judged.pod.uid)
+    };
+    let of_node = |name| {
+        let pods = draft.pods.get(name).into_iter().flat_map(EvictablePods::to_evict);
+        pods.filter(is_held).map(move |judged| deletion(draft, ctx, name, judged))
+    };
+    nodes.flat_map(of_node).collect()
+}
+
+fn deletion(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text, judged: &JudgedPod) -> PodDeletion {
     let pod = &judged.pod;
     PodDeletion {
         pod: pod.key(),
         uid: pod.uid.clone(),
-        node: node.name.clone(),
-        plan: draft.uid().to_owned(),
+        node: node.clone(),
+        plan: Some(draft.uid().to_owned()),
+        owner: None,
+        // A pod that is not Ready is part of no quorum.
+        quorums: if pod.ready { ctx.explainer.quorums(pod, draft.state.started_at) } else { Vec::new() },
+        is_restart: false,
         events: overridden_budgets(draft, ctx, node, pod, judged.judgement.verdict.code),
     }
 }
@@ -59,7 +70,7 @@ fn deletion(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, judged: &Judg
 fn overridden_budgets(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
-    node: &Node,
+    node: &str,
     pod: &Pod,
     code: u16,
 ) -> Vec<PlanEvent> {
@@ -67,12 +78,11 @@ fn overridden_budgets(
     let events = budgets.into_iter().flat_map(|budget| {
         let numbers = ctx.explainer.budget_state(budget).computed.numbers;
         let note = format!(
-            "plan {} has deleted pod {}/{} at the deadline of node {}, although PDB {} allowed no eviction: expected {}, healthy \
+            "plan {} has deleted pod {}/{} at the deadline of node {node}, although PDB {} allowed no eviction: expected {}, healthy \
              {}, desired {}",
             draft.name(),
             pod.namespace,
             pod.name,
-            node.name,
             budget.name,
             numbers.expected_pods,
             numbers.current_healthy,

@@ -4,8 +4,7 @@ use jiff::Timestamp;
 
 use super::selection::shows;
 use crate::api::{DrainPlan, NodeSignal, Then, WhenCordoned};
-use crate::cluster::Node;
-use crate::planner::stored::claims::Claim;
+use crate::cluster::{Claim, Node};
 use crate::planner::stored::keepers::{self, Keeper};
 use crate::planner::stored::last_result;
 

@@ -9,8 +9,7 @@ use super::verdict::{Judge, Verdict};
 use super::watched::{Watched, WatchedNode};
 use crate::api::words::number;
 use crate::api::{DrainPlan, Message, NeedState, Needs, NodeNeed};
-use crate::cluster::Text;
-use crate::planner::stored::claims::Claim;
+use crate::cluster::{Claim, Text};
 use crate::planner::stored::last_result::{self, Record};
 use crate::planner::stored::plan_state::PlanState;
 

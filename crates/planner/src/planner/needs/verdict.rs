@@ -4,10 +4,9 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::watched::WatchedNode;
 use crate::api::{DrainPlanSpec, NeedState, NodeNeed, NodeSignal, after, names};
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::planner::maintenance::record::{NodeRecord, reboot_required_since};
 use crate::planner::messages;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers;
 use crate::planner::stored::last_result::{Outcome, Record};
 use crate::planner::stored::seconds::{as_stored, next_second};

@@ -1,14 +1,14 @@
 //! Pods that are deleted when their node reaches its deadline (`onNodeTimeout: DeletePods`).
 //!
-//! This is the last resort: a deletion ignores all budgets. So a plan deletes only pods that it would also evict, and only in
-//! namespaces whose label allows it. The status of the node says first that the deletion begins.
+//! This is the last resort: a deletion passes all budgets, and keeps only their quorums. So a plan deletes only pods that it would also
+//! evict, and only in namespaces whose label allows it. The status of the node says first that the deletion begins.
 
 use jiff::Timestamp;
 
 use super::controller_pod::is_own;
-use crate::api::{OnNodeTimeout, Outlook, Reason, after, names};
-use crate::cluster::{Cluster, Node, Text};
-use crate::explain::Treatment;
+use crate::api::{OnNodeTimeout, Outlook, Reason, after};
+use crate::cluster::{Node, Text};
+use crate::explain::{Treatment, allows_deletions};
 use crate::memory::{Permission, Right};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
@@ -21,12 +21,6 @@ pub fn deletes(draft: &PlanDraft<'_>) -> bool {
     draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods
 }
 
-/// Whether the label of a namespace allows the deletion of its pods.
-fn is_labelled(cluster: &Cluster, namespace: &str) -> bool {
-    let labels = cluster.namespace(namespace).map(|namespace| &namespace.labels);
-    labels.and_then(|labels| labels.get(names::ALLOW_DELETE)).is_some_and(|value| &**value == "true")
-}
-
 /// Whether a pod would be deleted at the deadline: the plan would evict it, and its namespace allows the deletion. A pod that returns to
 /// its node would do so again.
 pub fn is_deleted(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
@@ -34,7 +28,7 @@ pub fn is_deleted(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
     judged.judgement.treatment == Treatment::Evict
         && !returns
         && !is_own(ctx.settings.own_pod.as_ref(), &judged.pod)
-        && is_labelled(ctx.cluster, &judged.pod.namespace)
+        && allows_deletions(ctx.cluster, &judged.pod.namespace)
 }
 
 /// Explains pods that are deleted at the deadline, and why others are not. Such pods do not keep the node from being started.
@@ -65,7 +59,7 @@ pub fn explain(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut
             wait.outlook = Outlook::MayClear;
             wait.message = messages::deleted_at_deadline(&wait.message);
             judged.is_deleted_at_deadline = true;
-        } else if !is_labelled(ctx.cluster, &namespace) {
+        } else if !allows_deletions(ctx.cluster, &namespace) {
             wait.message = messages::not_deleted_at_deadline(&wait.message, &namespace);
         }
         judged.set_wait(wait);

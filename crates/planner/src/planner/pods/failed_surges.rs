@@ -1,17 +1,17 @@
-//! Pods whose replacement a plan would start first, and cannot.
+//! Pods that a plan would move or restart, and cannot.
 
 use std::sync::Arc;
 
-use crate::api::{Message, Outlook, PodPolicy};
+use crate::api::{Message, NodeFate, Outlook, PodPolicy, RemedyKind};
 use crate::cluster::{Node, Pod};
-use crate::explain::Owners;
+use crate::explain::{Owners, Wait};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::scheduler::ExtraRoom;
 
-/// Explains pods whose move has failed, or cannot begin: they wait for their budget again.
+/// Explains pods whose move has failed, or whose move or restart cannot begin.
 pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut EvictablePods) {
     let cluster = ctx.cluster;
     let has_no_move = |judged: &JudgedPod| {
@@ -19,20 +19,26 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
         let owners = if is_to_move { Owners::of(cluster, &judged.pod)? } else { return None };
         cluster.extra_pods_of(&owners.deployment.uid).next().is_none().then_some(owners)
     };
-    if !pods.pods.iter().any(|judged| has_no_move(judged).is_some()) {
+    if !pods.pods.iter().any(|judged| has_no_move(judged).is_some() || judged.awaits_restart()) {
         return;
     }
     let is_emptied = |other: &Node| other.name == node.name || ctx.taken.holders.contains_key(&other.name);
     let (emptied, open): (Vec<Arc<Node>>, Vec<_>) =
         cluster.nodes().cloned().partition(|other| is_emptied(other));
     let mut room = ExtraRoom::new(cluster, &open);
-    let is_awaited = |pod: &Pod| pods.find(&pod.uid).is_some_and(JudgedPod::awaits_surge);
+    let is_awaited =
+        |pod: &Pod| pods.find(&pod.uid).is_some_and(|it| it.awaits_surge() || it.awaits_restart());
     for pod in emptied.iter().flat_map(|node| cluster.pods_on(&node.name)) {
         if pod.is_active() && !pod.stays() && pod.moving.is_none() && !is_awaited(pod) {
             room.reserve(pod);
         }
     }
     for judged in &mut pods.pods {
+        if judged.awaits_restart()
+            && !room.take_place_of(&judged.pod, draft.policy.node_fate == NodeFate::Returns)
+        {
+            explain_lack_of_room(judged);
+        }
         let Some(owners) = has_no_move(judged) else { continue };
         let setback =
             ctx.memory.attempts.setback(&(owners.deployment.uid.clone(), node.name.clone()), ctx.now);
@@ -55,4 +61,15 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
             judged.set_wait(wait);
         }
     }
+}
+
+fn explain_lack_of_room(judged: &mut JudgedPod) {
+    let Some(wait) = judged.judgement.wait.clone() else { return };
+    judged.set_wait(Wait {
+        outlook: Outlook::NeverClears,
+        message: messages::restart_lacks_room(&wait.message),
+        remedy: "add or uncordon a node that fits this pod".to_owned(),
+        remedy_kind: RemedyKind::Other,
+        ..wait
+    });
 }

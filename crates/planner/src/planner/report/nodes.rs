@@ -8,13 +8,12 @@ use crate::api::{
     DrainPlan, DrainPlanStatus, Message, NeedState, NodeNeed, NodePhase, NodeReason, NodeStatus, Outlook,
     Problem, ProblemReason, StallReason, WaitFor, WarningReason, compose, condition, names,
 };
-use crate::cluster::{Cluster, Node};
+use crate::cluster::{Claim, Cluster, Node};
 use crate::planner::cordon::report::CordonedNode;
 use crate::planner::draft::evictable_pods::rank_in_status;
 use crate::planner::maintenance::record::{NodeRecord, reboot_required_since};
 use crate::planner::messages::{self, remedies};
 use crate::planner::needs::selection::{is_up_to_date, matcher, shows};
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::last_result;
 use crate::planner::windows::calendar::Calendar;
 

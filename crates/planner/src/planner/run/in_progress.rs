@@ -4,7 +4,7 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{NodePhase, NodeReason, YieldedNode};
-use crate::cluster::Text;
+use crate::cluster::{Claim, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::autoscaler;
 use crate::planner::decision::request::Request;
@@ -17,7 +17,6 @@ use crate::planner::messages;
 use crate::planner::moves::returning_pods::Refilled;
 use crate::planner::node_step::step::Step;
 use crate::planner::node_step::transition::{self, Next, Requeue};
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::plan_state::NodeState;
 
 /// Advances the nodes in progress, in the order of the plan. Nodes that are no longer selected come last.

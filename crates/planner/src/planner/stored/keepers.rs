@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::claims::Claim;
 use super::last_result::{Outcome, Record};
 use crate::api::{NodeSignal, names, visible_line};
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 
 /// The annotations that name the keepers.
 pub const MARKS: [&str; 4] =

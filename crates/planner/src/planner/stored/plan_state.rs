@@ -7,14 +7,13 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use super::claims::Claim;
 use crate::api::{
     CanaryPhase, DrainPlan, DrainPlanStatus, JobStatus, LastRun, MaintainedNode, MaintenanceStatus, Message,
     MovedOwner, NewNodes, NodeNames, NodePhase, NodeReason, NodeStage, NodeStatus, PlanPhase, Predictions,
     Problem, ReturnedPod, SurgedDeployment, UnansweredNode, WarningReason, WorseNode, YieldedNode, migration,
     names,
 };
-use crate::cluster::{Node, Text};
+use crate::cluster::{Claim, Node, Text};
 
 /// How many warnings a status lists.
 pub const MAX_WARNINGS: usize = 10;

@@ -1,8 +1,10 @@
 //! Pods that are deleted at the deadline of their node.
 
+use super::helpers::crash;
+use super::surge::NOTHING;
 use super::*;
 use crate::api::Outlook;
-use crate::cluster::{Deletion, Namespace};
+use crate::cluster::Deletion;
 use crate::planner::{PodDeletion, Subject};
 
 impl World {
@@ -15,7 +17,7 @@ impl World {
         self.report_budgets();
     }
 
-    fn forbid_deletions(&mut self) {
+    pub(super) fn forbid_deletions(&mut self) {
         let denied = Permission::Denied { user: "drainer".into(), why: Text::default() };
         for namespace in [None, Some("shop".into())] {
             self.memory.delete_permissions.record(namespace, denied.clone(), START);
@@ -37,9 +39,7 @@ fn world(label: &str, changes: &Value) -> World {
     let mut changes = changes.clone();
     changes["onNodeTimeout"] = json!("DeletePods");
     let mut world = World::new().node("a").node("spare").service("db", &["a"], Some(("maxUnavailable", 0)));
-    let labels = Labels::new([(names::ALLOW_DELETE.into(), label.into())]);
-    world.cluster.apply_namespace(Namespace { name: "shop".into(), labels, ..Namespace::default() });
-    world.memory.delete_permissions.record(None, Permission::Granted, START);
+    world.allow_deletions(label);
     world.plan("p", &over(&["a"], &changes))
 }
 
@@ -131,4 +131,59 @@ fn pods_keep_their_order_when_the_permission_to_delete_is_taken_away() {
     assert!(world.evicted.is_empty(), "{:?}", world.evicted);
     let reasons: Vec<_> = world.node_status("p", "a").waiting.iter().map(|wait| &*wait.reason).collect();
     assert_eq!(reasons, ["Forbidden", "AwaitingOrder"]);
+}
+
+/// A plan whose deadline has come on the nodes `a` and `b`, with these pods under a PDB that allows nothing.
+fn overdue(placed: &[&str], change: impl FnOnce(&mut World)) -> World {
+    let mut world =
+        World::new().node("a").node("b").node("spare").service("db", placed, Some(("maxUnavailable", 0)));
+    world.allow_deletions("true");
+    change(&mut world);
+    world = world.plan(
+        "p",
+        &over(&["a", "b"], &json!({"onNodeTimeout": "DeletePods", "pace": {"maxConcurrentNodes": 2}})),
+    );
+    assert_eq!(world.next_moves(), NOTHING);
+    world.wait(60);
+    world
+}
+
+#[test]
+fn the_next_pod_of_a_budget_is_deleted_when_the_first_one_is_available_again() {
+    let mut world = overdue(&["a", "b", "spare"], |_| ());
+    assert_eq!(world.next_moves(), ["deleted db-0"]);
+    world.replace_going(Some("spare"));
+    let now = world.now;
+    world.change_pod("db-0-again", |pod| (pod.ready, pod.created) = (false, Some(now)));
+    assert_eq!(world.next_moves(), NOTHING);
+    world.change_pod("db-0-again", |pod| pod.ready = true);
+    assert_eq!(world.next_moves(), ["deleted db-1"]);
+}
+
+#[test]
+fn a_pod_that_was_broken_before_the_run_holds_a_deletion_only_if_the_majority_would_be_lost() {
+    for (placed, deleted) in
+        [(&["a", "spare", "spare"][..], 0), (&["a", "spare", "spare", "spare", "spare"], 1)]
+    {
+        let mut world = overdue(placed, |world| world.change_pod("db-1", crash));
+        assert_eq!(world.next_moves().len(), deleted);
+        world.wait(600);
+        world.steps_until_rest();
+        assert_eq!(world.node_status("p", "a").phase, NodePhase::Failed);
+    }
+}
+
+#[test]
+fn the_pods_that_waited_for_a_move_are_evicted_after_the_deadline() {
+    let mut world = World::new().node("a").node("spare").deployment("queue", &["a"]);
+    world.allow_deletions("true");
+    world.cluster.apply_pod(Pod { namespace: "plain".into(), ..pod("web-0", "web", Some("a")) });
+    world = world
+        .plan("p", &over(&["a"], &json!({"onNodeTimeout": "DeletePods", "pods": {"surge": "WhenBlocked"}})));
+    assert_eq!(world.next_moves(), ["begun queue-0"]);
+    assert_eq!(world.next_moves(), NOTHING, "the replacement is not created");
+    world.wait(60);
+    assert_eq!([world.next_moves(), world.next_moves()], [["evicted web-0"], ["deleted queue-0"]]);
+    world.run(None);
+    assert_eq!(world.phase("p"), PlanPhase::Completed);
 }

@@ -12,28 +12,28 @@ use crate::planner::{
     HelpedWorkload, Helper, HelperMode, MoveEnd, MoveStep, Namespaces, PodPatch, preview_moves,
 };
 
-fn nodes() -> World {
+pub(super) fn nodes() -> World {
     let mut world = World::new().node("a").node("b").node("spare");
     world.settings.helper = Some(Helper::default());
     world
 }
 
 /// The only pod of a Deployment is on a cordoned node.
-fn blocked() -> World {
+pub(super) fn blocked() -> World {
     let mut world = nodes().deployment("queue", &["a"]);
     world.cordon("a");
     world
 }
 
 /// The same pod has left its ReplicaSet, and its replacement is not Ready.
-fn moving() -> World {
+pub(super) fn moving() -> World {
     let mut world = blocked();
     assert_eq!(world.next_moves(), ["begun queue-0"]);
     world.sync("queue", false);
     world
 }
 
-fn crash(pod: &mut Pod) {
+pub(super) fn crash(pod: &mut Pod) {
     let trouble = ContainerTrouble {
         restarts: 3,
         waiting: Some("CrashLoopBackOff".into()),
@@ -42,7 +42,7 @@ fn crash(pod: &mut Pod) {
     (pod.ready, pod.trouble) = (false, Some(Box::new(trouble)));
 }
 
-fn taint(node: &mut Node, key: &str) {
+pub(super) fn taint(node: &mut Node, key: &str) {
     node.taints.push(Taint { key: key.into(), value: "".into(), effect: "NoSchedule".into() });
 }
 
@@ -54,19 +54,38 @@ fn by_hash() -> Selector {
 }
 
 impl World {
-    fn cordon(&mut self, node: &str) {
+    pub(super) fn cordon(&mut self, node: &str) {
         self.set_node(node, |node| node.unschedulable = true);
     }
 
-    fn helper(&mut self) -> &mut Helper {
+    /// Shows that another program evicts the pods of a node.
+    pub(super) fn drain(&mut self, node: &str) {
+        self.cordon(node);
+        let evicted = Pod { was_evicted: true, ..pod("evicted", "other", Some(node)) };
+        self.cluster.apply_pod(evicted.clone());
+        self.cluster.delete_pod(&evicted.key());
+    }
+
+    /// Steps until a pod goes back to its ReplicaSet, and returns why.
+    pub(super) fn next_end(&mut self) -> Option<MoveEnd> {
+        (0..8).flat_map(|_| self.step()).find_map(|request| match request {
+            Request::PatchPod(patch) => match patch.step {
+                MoveStep::HandBack { end, .. } => Some(end),
+                _ => None,
+            },
+            _ => None,
+        })
+    }
+
+    pub(super) fn helper(&mut self) -> &mut Helper {
         self.settings.helper.as_mut().unwrap()
     }
 
-    fn helped_workload(&self, name: &str) -> HelpedWorkload {
+    pub(super) fn helped_workload(&self, name: &str) -> HelpedWorkload {
         self.decide().helped.into_iter().find(|workload| *workload.name == *name).unwrap()
     }
 
-    fn second_budget(&mut self) {
+    pub(super) fn second_budget(&mut self) {
         self.cluster.apply_budget(Pdb { name: "again".into(), ..pdb("queue", "maxUnavailable", 1) });
     }
 
@@ -84,7 +103,7 @@ impl World {
     }
 
     /// Lets nodes drift in a NodePool whose budget allows so many.
-    fn drift_with_budget(&mut self, nodes: &[&str], budget: i32) {
+    pub(super) fn drift_with_budget(&mut self, nodes: &[&str], budget: i32) {
         let budgets = vec![NodeBudget { nodes: IntOrPercent::Int(budget), times: None }];
         let mut karpenter =
             Karpenter { budgets: [("default".into(), budgets)].into(), ..Karpenter::default() };
@@ -98,7 +117,7 @@ impl World {
 }
 
 #[test]
-fn a_cordon_or_the_taint_of_a_drainer_starts_a_move() {
+fn the_taint_of_a_drainer_or_a_cordon_without_an_evictable_pod_starts_a_move() {
     let signs: [(Change<Node>, bool); 5] = [
         (|_| (), false),
         (|node| node.unschedulable = true, true),
@@ -201,11 +220,11 @@ fn says_why_a_pod_stays_blocked() {
 }
 
 #[test]
-fn cordoned_nodes_share_their_extra_pods_and_max_surge_limits_them() {
+fn max_surge_limits_the_extra_pods() {
     for (placed, max_surge, begun) in
-        [(["a", "a", "a"], 2, 2), (["a", "a", "a"], 9, 3), (["a", "b", "spare"], 9, 1)]
+        [(["a", "a", "a"], 2, 2), (["a", "a", "a"], 9, 3), (["a", "b", "spare"], 9, 2)]
     {
-        let mut world = nodes().deployment("db", &placed).service("web", &["a", "b"], None);
+        let mut world = nodes().deployment("db", &placed);
         world.edit_deployment("db", |of| of.surge.max = max_surge);
         world.cordon("a");
         world.cordon("b");
@@ -223,7 +242,7 @@ fn a_slow_budget_gets_help_if_it_needs_more_than_half_of_the_limit() {
             world.change_pod(&format!("jvm-{number}"), |pod| pod.startup_seconds = Some(seconds));
         });
         world.helper().timeout = limit.map(SignedDuration::from_mins);
-        world.cordon("a");
+        world.drain("a");
         assert_eq!(world.next_moves().len(), usize::from(begins), "{seconds} s");
     }
 }
@@ -231,6 +250,7 @@ fn a_slow_budget_gets_help_if_it_needs_more_than_half_of_the_limit() {
 #[test]
 fn the_pods_of_a_drained_node_get_their_room_first() {
     let mut world = blocked().service("web", &["a"], None);
+    world.drain("a");
     world.set_node("b", |node| node.ready = "False".into());
     world
         .set_node("spare", |node| node.allocatable = crate::cluster::Resources::new([("pods".into(), 1000)]));
@@ -260,9 +280,7 @@ fn a_move_ends_by_itself_whoever_has_begun_it() {
         world.wait(300);
         assert_eq!(world.next_moves(), NOTHING);
         end(&mut world);
-        let requests = world.step();
-        let [Request::PatchPod(patch)] = &requests[..] else { panic!("{requests:?}") };
-        assert!(matches!(&patch.step, MoveStep::HandBack { end, .. } if *end == expected), "{patch:?}");
+        assert_eq!(world.next_end(), Some(expected));
     }
 }
 
@@ -307,15 +325,15 @@ fn a_broken_pod_is_removed_when_its_replacement_runs() {
 }
 
 #[test]
-fn local_data_survives_a_move_that_ends_unused() {
-    let mut world = blocked();
-    world.change_pod("queue-0", |pod| pod.local_volumes = empty_dirs(&["cache"]));
+fn a_hand_back_removes_the_replacement_and_no_other_pod() {
+    let mut world = nodes().deployment("queue", &["a", "b"]);
+    world.cordon("a");
     world.next_moves();
     world.sync("queue", true);
     world.set_node("a", |node| node.unschedulable = false);
-    assert_eq!([world.next_moves(), world.next_moves()], [["marked queue-new-10"], ["ended queue-0"]]);
+    assert_eq!(world.next_moves(), ["ended queue-0"]);
     world.sync("queue", true);
-    assert_eq!(world.pod_names(), ["queue-0"]);
+    assert_eq!(world.pod_names(), ["queue-0", "queue-1"]);
 }
 
 #[test]
@@ -334,11 +352,9 @@ fn a_helper_that_ends_leaves_the_drainer_its_turn_and_the_moves_of_others_alone(
 }
 
 #[test]
-fn beside_an_autoscaler_that_counts_memory_a_move_waits_for_the_drain_and_ends_unused() {
-    let mut world = blocked().service("web", &["a"], None);
+fn beside_an_autoscaler_that_counts_memory_an_unused_move_ends_after_a_minute() {
+    let mut world = blocked();
     world.scale_by_memory();
-    assert_eq!(world.next_moves(), NOTHING);
-    world.cluster.delete_pod(&pod("web-0", "web", None).key());
     assert_eq!(world.next_moves(), ["begun queue-0"]);
     world.sync("queue", true);
     world.wait(59);
@@ -396,7 +412,7 @@ fn a_drifted_node_that_stays_blocked_gets_no_move_and_takes_no_turn() {
     let mut world = nodes().deployment("queue", &["a"]).deployment("web", &["a"]).deployment("mail", &["b"]);
     world.second_budget();
     world.drift_with_budget(&["a", "b"], 1);
-    assert!(world.helped_workload("queue").obstacle.unwrap().contains("cordon the drifted node"));
+    assert!(world.helped_workload("queue").obstacle.unwrap().contains("needs a plan or a drain"));
     assert_eq!(world.next_moves(), ["begun mail-0"]);
 }
 

@@ -185,7 +185,7 @@ fn a_stateful_set_creates_no_pod_behind_one_that_crashes() {
         [(false, "db-0", true), (false, "db-2", false), (true, "db-0", false)]
     {
         let mut world = weekly(&json!({})).service("db", &["a", "b", "b"], None);
-        let ordinals = Ordinals { start: 0, parallel };
+        let ordinals = Ordinals { parallel, ..Ordinals::default() };
         world.cluster.apply_workload(Workload {
             kind: WorkloadKind::StatefulSet,
             ordinals,

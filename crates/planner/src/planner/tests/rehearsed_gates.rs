@@ -141,7 +141,7 @@ fn the_slot_of_a_command_is_free_again_by_the_next_window() {
     let mut world = weekly(&json!({}));
     world.settings.max_cordoned_nodes = IntOrPercent::Int(1);
     let expires = Some(world.now);
-    let claim = crate::planner::Claim::value("somebody@host", "command", 1, world.now, expires);
+    let claim = crate::cluster::Claim::value("somebody@host", "command", 1, world.now, expires);
     world.change("c", |node| {
         node.unschedulable = true;
         node.annotations.insert(names::CLAIM.into(), claim.into());

@@ -3,7 +3,7 @@
 use super::ownership::{condition, new_boot};
 use super::*;
 use crate::api::IntOrPercent;
-use crate::planner::Claim;
+use crate::cluster::Claim;
 
 fn workers(names: &[&str]) -> World {
     let mut world = names.iter().fold(World::new(), |world, name| world.node(name));

@@ -3,7 +3,7 @@
 use super::*;
 use crate::api::{Outlook, SurgedDeployment};
 use crate::cluster::{PodKey, Surge};
-use crate::planner::PodPatch;
+use crate::planner::{MoveStep, PodPatch};
 use crate::reconciler::attempts;
 
 impl World {
@@ -85,9 +85,15 @@ impl World {
         pods
     }
 
-    /// Steps until a pod is patched or evicted.
+    /// Steps until a pod is handed over or back, evicted or deleted.
     pub(super) fn next_moves(&mut self) -> Vec<String> {
         let describe = |request: &Request| match request {
+            Request::PatchPod(patch)
+                if matches!(patch.step, MoveStep::DeleteFirst(_) | MoveStep::Mark(_)) =>
+            {
+                None
+            }
+            Request::Delete(deletion) => Some(format!("deleted {}", deletion.pod.name)),
             Request::PatchPod(patch) => Some(format!("{} {}", patch.step.name(), patch.pod.name)),
             Request::Evict(evict) => Some(format!("evicted {}", evict.pod.name)),
             _ => None,

@@ -417,7 +417,10 @@ fn evicts_nothing_from_a_node_that_is_ending() {
         pod: PodKey { namespace: "shop".into(), name: "web-0".into() },
         uid: "uid-web-0".into(),
         node: "a".into(),
-        plan: "uid-p".into(),
+        plan: Some("uid-p".into()),
+        owner: None,
+        quorums: vec![],
+        is_restart: false,
         events: vec![],
     };
     for (phase, goes) in [("Draining", true), ("Done", false)] {

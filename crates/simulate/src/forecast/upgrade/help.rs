@@ -8,14 +8,14 @@ use super::pool::Pool;
 use super::providers::Provider;
 use super::report::{HelpedUpgrade, PoolForecast};
 use super::simulator::Simulator;
-use super::verdict;
+use super::{impact, verdict};
 use crate::api::{Command, Remedy};
 use crate::cluster::{BudgetKey, Text};
-use crate::explain::{Clock, Explainer, Need, Thresholds};
+use crate::explain::{Clock, Explainer, Need, Thresholds, policy_of_helper};
 use crate::forecast::limits::Limit;
 use crate::forecast::{Verdict, span};
 use crate::memory::Memory;
-use crate::planner::{HelpedWorkload, Helper, NO_REMOVAL_IN_SERVICE, Namespaces, preview_moves};
+use crate::planner::{HelpedWorkload, Helper, NO_DELETION_IN_SERVICE, Namespaces, preview_moves, remedies};
 
 /// Returns the forecast of a pool, and how many nodes an autoscaler is expected to add.
 pub fn of_pool(
@@ -31,7 +31,7 @@ pub fn of_pool(
     }
     let timeout = pool.strategy.timeout.filter(|limit| Some(*limit) != pool.provider.timeout());
     let timeout = timeout.map(jiff::SignedDuration::from_secs);
-    let helper = Helper { timeout, ..Helper::default() };
+    let helper = Helper { timeout, restarts: question.changes.restarts, ..Helper::default() };
     let workloads = workloads(simulator, pool, &helper, &held);
     if workloads.iter().all(|workload| workload.obstacle.is_some()) {
         name_obstacles(&mut alone, &workloads, question.changes.unblocks);
@@ -47,6 +47,7 @@ pub fn of_pool(
         Err(_) if !question.changes.unblocks => return Ok((alone, new_nodes)),
         helped => helped?,
     };
+    helped.problems.extend(workloads.iter().filter_map(impact::of_restart));
     let still_held = held_budgets(simulator, &helped);
     let blocked: Vec<HelpedWorkload> = workloads
         .into_iter()
@@ -123,7 +124,7 @@ fn workloads(
                     kind: owner.kind.clone(),
                     name: owner.name.clone(),
                     budgets: [budget.name.clone()].into(),
-                    obstacle: explainer.movable(pod, Need::Speed).err(),
+                    obstacle: explainer.movable(pod, &policy_of_helper(), Need::Speed).err(),
                     ..HelpedWorkload::default()
                 });
             }
@@ -132,8 +133,10 @@ fn workloads(
     if pool.provider == Provider::Karpenter
         && pool.nodes.iter().any(|node| pool.timeout_of(cluster, &node.name).is_none())
     {
-        for workload in workloads.iter_mut().filter(|workload| workload.deletes) {
-            workload.obstacle.get_or_insert_with(|| NO_REMOVAL_IN_SERVICE.to_owned());
+        for workload in workloads.iter_mut().filter(|workload| workload.deletes || workload.restart.is_some())
+        {
+            workload.restart = None;
+            workload.obstacle.get_or_insert_with(|| NO_DELETION_IN_SERVICE.to_owned());
         }
     }
     workloads
@@ -155,5 +158,6 @@ fn name_obstacles(forecast: &mut PoolForecast, blocked: &[HelpedWorkload], is_as
             .problem
             .message
             .add_sentence(&format!("{kind} {namespace}/{name} stays blocked with unblock{why}."));
+        problem.problem.message.remedies.extend(remedies::restart(workload));
     }
 }

@@ -5,6 +5,7 @@ use super::objects::{ObjectName, PoolProblem, Shared};
 use super::outages::{Outage, Why};
 use crate::api::{ImpactKind, Message, Problem, Reason, Remedy};
 use crate::forecast::span;
+use crate::planner::HelpedWorkload;
 
 /// Returns the problems of workloads that lose their Ready pods. `forces_pods` says whether the provider really deletes the pods that
 /// are left.
@@ -38,6 +39,18 @@ pub fn of_workload(reason: &str, workload: &ObjectName, what: &str, remedy: &str
         Problem::warning(reason, Message::from(format!("{workload} {what}")).with(Remedy::other(remedy)));
     let shared = Shared { what: what.to_owned(), entry: workload.to_string(), is_pause: false };
     PoolProblem { shared: Some(shared), ..PoolProblem::new(workload.clone(), problem) }
+}
+
+/// Says what the restart of a workload costs, if `unblock` restarts it.
+pub fn of_restart(helped: &HelpedWorkload) -> Option<PoolProblem> {
+    const WHAT: &str = "would be restarted by unblock, one pod at a time";
+    let cost = &helped.restart.as_ref().filter(|_| helped.obstacle.is_none())?.cost;
+    let workload = ObjectName::new(&helped.kind, Some(&helped.namespace), &helped.name);
+    let remedy = Remedy::other("to decide that itself, the team can write maxUnavailable: 1 into its PDB");
+    let message = Message::from(format!("{workload} {WHAT}; {cost}")).with(remedy);
+    let shared = Shared { what: WHAT.to_owned(), entry: format!("{workload} ({cost})"), is_pause: false };
+    let problem = PoolProblem::new(workload, Problem::warning(ImpactKind::PodsRestarted, message));
+    Some(PoolProblem { shared: Some(shared), ..problem })
 }
 
 fn of_outage(Outage { workload, why, seconds, since }: &Outage) -> PoolProblem {

@@ -45,6 +45,8 @@ pub struct Changes {
     pub pause: Option<Duration>,
     /// Whether `kubectl drainplan unblock` runs during the upgrade. That is no setting of the provider.
     pub unblocks: bool,
+    /// Whether it runs with `--restart`.
+    pub restarts: bool,
 }
 
 impl Changes {

@@ -19,6 +19,7 @@ use crate::explain::{Clock, Explainer, Need, Thresholds};
 use crate::forecast::Unavailable;
 use crate::forecast::minimum::Fewest;
 use crate::memory::Memory;
+use crate::planner::Helper;
 use crate::simulate::Case;
 
 /// How many budgets that are alike get a trial of their own, and so a sentence if they fail.
@@ -55,8 +56,9 @@ impl<'c> Group<'c> {
         let (memory, clock, thresholds) =
             (Memory::default(), Clock::new(simulator.question.now), Thresholds::default());
         let explainer = Explainer::new(&simulator.before, &memory, &clock, &thresholds);
-        simulator.helper.is_some()
-            && self.samples.values().all(|pod| explainer.gets_help(pod, Need::ExtraPod))
+        let Some(policy) = simulator.helper.as_ref().map(Helper::policy_to_delete) else { return false };
+        let is_restarted = |pod| explainer.restart_if_held(pod, &policy).is_some_and(|it| it.is_granted());
+        self.samples.values().all(|pod| explainer.gets_help(pod, Need::ExtraPod) || is_restarted(pod))
     }
 
     /// Returns for how many replacements, one after the other, a drain waits at most, if the budget has at most so many pods.

@@ -4,8 +4,7 @@ use std::time::Duration;
 
 use super::pending::{FaultEvent, Reboot};
 use crate::api::names;
-use crate::cluster::Text;
-use crate::planner::Claim;
+use crate::cluster::{Claim, Text};
 use crate::planner::agent::{self, Machine, Step};
 use crate::simulate::components::NodeStep;
 use crate::simulate::setup::Delay;

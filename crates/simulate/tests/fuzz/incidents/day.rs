@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use drainplan_model::api::{DrainPlan, StallReason, names};
-use drainplan_planner::planner::{Claim, Settings};
+use drainplan_model::cluster::Claim;
+use drainplan_planner::planner::Settings;
 use drainplan_simulate::simulate::{
     BudgetSetup, Delay, OwnerKind, ScenarioStep, Timing, TraceEvent, Work, WorkloadSetup, World,
 };

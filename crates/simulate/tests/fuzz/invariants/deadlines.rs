@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodePhase, OnNodeTimeout};
-use drainplan_planner::planner::{Claim, Decisions};
+use drainplan_model::cluster::Claim;
+use drainplan_planner::planner::Decisions;
 use drainplan_simulate::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 

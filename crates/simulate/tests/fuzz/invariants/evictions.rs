@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus};
-use drainplan_model::cluster::Text;
-use drainplan_planner::planner::{Claim, Evict};
+use drainplan_model::cluster::{Claim, Text};
+use drainplan_planner::planner::Evict;
 use drainplan_simulate::simulate::{TraceEvent, World};
 use jiff::Timestamp;
 

@@ -4,8 +4,7 @@
 use std::collections::BTreeMap;
 
 use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus};
-use drainplan_model::cluster::{Cluster, Node, Pod};
-use drainplan_planner::planner::Claim;
+use drainplan_model::cluster::{Claim, Cluster, Node, Pod};
 use drainplan_simulate::simulate::{TraceEvent, World};
 use jiff::Timestamp;
 

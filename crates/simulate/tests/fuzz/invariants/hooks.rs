@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use drainplan_model::api::{
     DrainPlan, JobPhase, JobStatus, JobStep, NodePhase, NodeReason, NodeStatus, PlanPhase,
 };
-use drainplan_model::cluster::Node;
-use drainplan_planner::planner::{Claim, NodeChange};
+use drainplan_model::cluster::{Claim, Node};
+use drainplan_planner::planner::NodeChange;
 use drainplan_simulate::simulate::{ScenarioStep, TraceEvent, World};
 use jiff::Timestamp;
 use kube::ResourceExt as _;

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use drainplan_model::api::{
     CanaryPhase, DrainPlan, NodePhase, NodeReason, NodeStatus, OnNodeTimeout, Then, names,
 };
-use drainplan_model::cluster::{Node, Taint, Text};
-use drainplan_planner::planner::{Claim, NodeChange};
+use drainplan_model::cluster::{Claim, Node, Taint, Text};
+use drainplan_planner::planner::NodeChange;
 use drainplan_simulate::simulate::{ScenarioStep, TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 

@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use drainplan_explain::budget::{self, Cause};
 use drainplan_explain::memory::{Evictions, Memory};
 use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PodAction, condition};
-use drainplan_model::cluster::{BudgetKey, Cluster, Pod, PodKey, Text};
-use drainplan_planner::planner::{Claim, Decision, Evict};
+use drainplan_model::cluster::{BudgetKey, Claim, Cluster, Pod, PodKey, Text};
+use drainplan_planner::planner::{Decision, Evict};
 use drainplan_simulate::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 

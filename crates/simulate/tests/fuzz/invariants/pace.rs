@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodePhase};
-use drainplan_model::cluster::{Cluster, Node, Pod, Text};
-use drainplan_planner::planner::{Claim, Decisions, Plans};
+use drainplan_model::cluster::{Claim, Cluster, Node, Pod, Text};
+use drainplan_planner::planner::{Decisions, Plans};
 use drainplan_simulate::simulate::{CallKind, ScenarioStep, TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 

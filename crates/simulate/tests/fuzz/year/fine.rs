@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use drainplan_model::api::{DrainPlan, DrainPlanStatus, Problem, names};
-use drainplan_model::cluster::{Node, Text};
-use drainplan_planner::planner::{Claim, Unplanned, selects};
+use drainplan_model::cluster::{Claim, Node, Text};
+use drainplan_planner::planner::{Unplanned, selects};
 use drainplan_simulate::simulate::{ScenarioStep, TraceEvent};
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;

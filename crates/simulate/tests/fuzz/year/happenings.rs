@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use drainplan_model::api::DrainPlan;
-use drainplan_model::cluster::Text;
-use drainplan_planner::planner::{Claim, NodeChange};
+use drainplan_model::cluster::{Claim, Text};
+use drainplan_planner::planner::NodeChange;
 use drainplan_simulate::simulate::{BudgetSetup, Delay, PlanEdit, ScenarioStep, TraceEvent, Work, World};
 use jiff::{SignedDuration, Timestamp};
 

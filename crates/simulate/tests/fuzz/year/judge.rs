@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use drainplan_model::api::{DrainPlan, NodePhase, names};
-use drainplan_model::cluster::{Node, Text};
-use drainplan_planner::planner::{Claim, CordonedNode, Notice, selects};
+use drainplan_model::cluster::{Claim, Node, Text};
+use drainplan_planner::planner::{CordonedNode, Notice, selects};
 use drainplan_simulate::simulate::TraceEvent;
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use drainplan_model::api::{DrainPlan, PlanPhase};
-use drainplan_planner::planner::Claim;
+use drainplan_model::cluster::Claim;
 use drainplan_simulate::simulate::{Delay, OwnerKind, ScenarioStep, WorkloadSetup};
 use kube::ResourceExt as _;
 

@@ -12,7 +12,7 @@ use crate::api::{
     JobPhase, JobStep, Message, NodeReason, NodeSignal, NodeStage, Problem, Then, WaitFor, WarningReason,
     after, compose, names,
 };
-use crate::cluster::{Node, Pod};
+use crate::cluster::{Claim, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::{Hold, Moment};
@@ -26,7 +26,6 @@ use crate::planner::needs::selection::{fault_on, shows};
 use crate::planner::node_step::jobs::{self, Unfinished};
 use crate::planner::node_step::step::Step;
 use crate::planner::pods::judge;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::plan_state::NodeState;
 use crate::planner::stored::seconds::next_second;
 use crate::planner::stored::{self, keepers, marks};

@@ -6,7 +6,7 @@
 use jiff::Timestamp;
 
 use crate::api::{Message, after};
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::health::comparison::Health;
 use crate::planner::health::devices;
@@ -15,7 +15,6 @@ use crate::planner::maintenance::record::{
 };
 use crate::planner::messages;
 use crate::planner::pods::cordoned_out;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::plan_state::has_changed;
 use crate::planner::stored::seconds::{as_stored, next_second};
 

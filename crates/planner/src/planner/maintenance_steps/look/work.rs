@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use super::stages::{Progress, Report};
 use crate::api::{DrainPlanSpec, Message, NodeReason, NodeStage, Problem, WaitFor, WarningReason};
-use crate::cluster::Node;
+use crate::cluster::{Claim, Node};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::needed_node;
@@ -15,7 +15,6 @@ use crate::planner::maintenance_steps::look::vanished;
 use crate::planner::maintenance_steps::subject::{Call, Subject, is_uncordoned_by_hand, reboot_delay};
 use crate::planner::messages;
 use crate::planner::node_step::step::Step;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::plan_state::{NodeState, has_changed};
 
 /// The evidence, and what the status says about it.

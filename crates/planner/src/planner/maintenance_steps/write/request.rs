@@ -1,12 +1,12 @@
 //! The patch of a node that a plan waits for: its claim, its marks, its request and its label.
 
 use super::work::Work;
+use crate::cluster::Claim;
 use crate::planner::cordon::claim::{self, Wanted};
 use crate::planner::maintenance::record::NodeRecord;
 use crate::planner::maintenance_steps::begun::has_started_job;
 use crate::planner::maintenance_steps::subject::{Call, Subject};
 use crate::planner::node_step::step::Step;
-use crate::planner::stored::claims::Claim;
 use crate::planner::stored::marks;
 
 /// Adds the next patch of the node. Each relies on the status that is written.

@@ -6,12 +6,13 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::scene::{Report, Scene, Wanted};
+use super::scene::{Report, Scene, WantedMove};
 use super::{karpenter, wanted};
 use crate::api::after;
-use crate::cluster::{Move, NODE_POOL, Node, Pod, PodPhase, Startup, Text};
+use crate::budget;
+use crate::cluster::{Move, Mover, NODE_POOL, Node, Pod, PodKey, PodPhase, Startup, Text};
 use crate::explain::{Need, Owners};
-use crate::planner::decision::helper::{HelperMode, Namespaces};
+use crate::planner::decision::helper::HelperMode;
 use crate::planner::decision::pod_patch::{MoveEnd, MoveStep, PodPatch};
 use crate::planner::messages;
 use crate::scheduler::may_get_new_node;
@@ -24,35 +25,39 @@ const START_LIMIT: SignedDuration = SignedDuration::from_mins(10);
 const KARPENTER_LIMIT: SignedDuration = SignedDuration::from_mins(10);
 /// A drainer that waits for a budget tries again within this time.
 const NEXT_EVICTION: SignedDuration = SignedDuration::from_secs(15);
+/// How long the PDB of a move by the controller stays open without an eviction.
+const OPEN_LIMIT: SignedDuration = SignedDuration::from_mins(10);
 /// How long an unused extra pod stays beside an autoscaler that counts memory.
 const UNUSED_LIMIT: SignedDuration = SignedDuration::from_mins(1);
 /// The same once that autoscaler has added a replica. It adds the next one after 15 s, and `kubectl drain` tries again after 5 s.
 const GROWING_LIMIT: SignedDuration = SignedDuration::from_secs(8);
 
-/// Returns the patches that hand pods back, and those that remove deletion costs which are no longer needed.
-pub fn moves(scene: &Scene<'_, '_>, wanted: &[Wanted<'_, '_>], report: &mut Report) -> Vec<PodPatch> {
+/// Returns the patches that end moves or remove deletion costs which are no longer needed, and why these moves end.
+pub fn moves(
+    scene: &Scene<'_, '_>,
+    wanted: &[WantedMove<'_, '_>],
+    report: &mut Report,
+) -> (Vec<PodPatch>, Vec<(PodKey, MoveEnd)>) {
     let cluster = scene.cluster;
     let mut by_set: BTreeMap<&Text, Vec<(&Arc<Pod>, &Move)>> = BTreeMap::new();
-    // A command that is limited to some namespaces changes nothing in others.
-    let is_meant = |pod: &&Arc<Pod>| match scene.helper.map(|helper| &helper.namespaces) {
-        Some(Namespaces::Named(names)) if !names.contains(&pod.namespace) => false,
-        _ => !pod.terminating(),
-    };
-    for pod in cluster.moving_pods().filter(is_meant) {
+    for pod in cluster.moving_pods().filter(|pod| scene.may_change(pod)) {
         let Some(record) = pod.moving.as_deref() else { continue };
         by_set.entry(&record.replica_set_uid).or_default().push((pod, record));
     }
-    let mut patches = Vec::new();
+    let (mut patches, mut endings) = (Vec::new(), Vec::new());
     for mut pods in by_set.into_values() {
         pods.sort_by_key(|(pod, record)| (!pod.is_active(), record.since));
         for (place, (pod, record)) in pods.iter().enumerate() {
             let extra = Extra { scene, pod, record, place, all: pods.len() };
             extra.report(report);
-            let is_removed = wanted.iter().any(|it| it.need == Need::Removal && it.pod.uid == pod.uid);
-            patches.extend(extra.end(is_removed).map(|end| extra.patch(end)));
+            let need = wanted.iter().find(|it| it.pod.uid == pod.uid).map(|it| it.need);
+            if let Some(end) = extra.end(need) {
+                patches.push(extra.patch(end.clone()));
+                endings.push((pod.key(), end));
+            }
         }
     }
-    for pod in cluster.pods_deleted_first().filter(is_meant) {
+    for pod in cluster.pods_deleted_first().filter(|pod| scene.may_change(pod)) {
         let is_awaited = Owners::of(cluster, pod).is_some_and(|Owners { set, deployment }| {
             cluster.has_surplus(set)
                 || set.replicas > deployment.replicas
@@ -62,7 +67,7 @@ pub fn moves(scene: &Scene<'_, '_>, wanted: &[Wanted<'_, '_>], report: &mut Repo
             patches.push(scene.patch(pod, MoveStep::DeleteFirst(false)));
         }
     }
-    patches
+    (patches, endings)
 }
 
 /// A pod that has left its ReplicaSet.
@@ -96,14 +101,16 @@ impl<'a> Extra<'_, 'a> {
             .map_or(0, |owners| self.replacements(owners).iter().filter(|pod| pod.ready).count());
         let workload = report.of(self.scene.cluster, self.pod);
         workload.extra_pods += 1;
+        workload.allows_eviction |= budget::verdict(self.scene.cluster, self.pod).cause.evicts();
         workload.ready_pods += usize::from(self.place < ready);
         if self.place >= ready {
             workload.delay = self.owners().and_then(|owners| owners.trouble(self.scene.cluster));
         }
     }
 
-    /// Returns why the pod goes back now.
-    fn end(&self, is_removed: bool) -> Option<MoveEnd> {
+    /// Returns why the pod goes back now. It has a `need` if this process wants its move.
+    fn end(&self, need: Option<Need>) -> Option<MoveEnd> {
+        let is_removed = need == Some(Need::Removal);
         let Scene { cluster, helper, attempts, .. } = *self.scene;
         let is_current = |owners: &Owners<'_>| owners.set.replicas > 0 && !owners.is_in_rollout(cluster);
         let Some(owners) = self.owners().filter(is_current) else { return Some(MoveEnd::Rollout) };
@@ -127,9 +134,14 @@ impl<'a> Extra<'_, 'a> {
             _ if !node.is_leaving() => self.end_in_service(node),
             _ => None,
         };
-        let Some(end) = end else {
-            let is_unused = !is_removed && self.is_unused(owners);
-            return is_unused.then(|| MoveEnd::Failed(messages::UNUSED_MOVE.to_owned()));
+        let is_unwanted =
+            || need.is_none().then(|| wanted::why_not(self.scene, node, self.pod, self.record))?;
+        let end = match end.or_else(is_unwanted) {
+            None if is_removed => return None,
+            None => return self.unused(owners),
+            // No drainer may use such a move.
+            Some(end @ MoveEnd::Forbidden(_)) => return Some(end),
+            Some(end) => end,
         };
         // A budget still allows its eviction for a moment after the ReplicaSet has deleted the surplus pod. So a drainer gets its turn first.
         let is_drained = |pod: &Arc<Pod>| {
@@ -137,13 +149,20 @@ impl<'a> Extra<'_, 'a> {
         };
         let has_drainer =
             cluster.pods_of(&owners.deployment.uid).any(|pod| pod.is_active() && is_drained(pod));
-        (!has_drainer || self.is_open_for(owners, NEXT_EVICTION) != Some(false)).then_some(end)
+        let awaits_drainer = has_drainer && self.is_open_for(owners, NEXT_EVICTION) == Some(false);
+        if awaits_drainer { self.unused(owners) } else { Some(end) }
     }
 
-    /// Whether an autoscaler counts this pod, and a drainer has had the time to evict it.
-    fn is_unused(&self, owners: Owners<'a>) -> bool {
-        let limit = if owners.set.replicas > self.record.replicas { GROWING_LIMIT } else { UNUSED_LIMIT };
-        self.scene.grows_with_extra_pod(owners) && self.is_open_for(owners, limit) == Some(true)
+    /// Returns why the move ends although it is wanted: a drainer has had the time to evict a pod.
+    fn unused(&self, owners: Owners<'a>) -> Option<MoveEnd> {
+        let is_open_for = |time| self.is_open_for(owners, time) == Some(true);
+        // Such an autoscaler adds replicas for as long as an extra pod stays.
+        if self.scene.cluster.autoscaler_of(owners.deployment).is_some_and(|it| it.counts_memory) {
+            let limit = if owners.set.replicas > self.record.replicas { GROWING_LIMIT } else { UNUSED_LIMIT };
+            return is_open_for(limit).then(|| MoveEnd::Failed(messages::UNUSED_MOVE.to_owned()));
+        }
+        let is_unattended = self.record.by == Some(Mover::Controller) && !self.record.awaits_karpenter;
+        (is_unattended && is_open_for(OPEN_LIMIT)).then_some(MoveEnd::Unused)
     }
 
     /// Whether the ReplicaSet would delete this pod, and no other. It deletes Pending pods first, and then those that are not Ready.
@@ -212,14 +231,11 @@ impl<'a> Extra<'_, 'a> {
         })
     }
 
-    /// Returns the patch for an end. If the ReplicaSet could delete local data, a replacement first gets the lowest deletion cost.
+    /// Returns the patch for an end. A replacement first gets the lowest deletion cost, or else the ReplicaSet might delete any of its pods.
     fn patch(&self, end: MoveEnd) -> PodPatch {
         let scene = self.scene;
         let owners = if matches!(end, MoveEnd::Removal | MoveEnd::Rollout) { None } else { self.owners() };
         let replacement = owners.and_then(|owners| {
-            if !wanted::has_kept_data(scene, self.pod) {
-                return None;
-            }
             let pod = *self.replacements(owners).get(self.all - 1 - self.place)?;
             (pod.deletion_cost == 0 && self.pod.is_active()).then_some(pod)
         });

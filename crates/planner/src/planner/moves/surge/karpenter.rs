@@ -91,7 +91,7 @@ fn can_be_freed(scene: &Scene<'_, '_>, leaving: &LeavingNode<'_>) -> Option<bool
 /// Whether earlier attempts allow the move of a pod now; `None` if it can have no move on such a node.
 fn has_turn(scene: &Scene<'_, '_>, leaving: &LeavingNode<'_>, pod: &Pod) -> Option<bool> {
     let need = scene.explainer.need(pod, &scene.policy).filter(|need| *need == Need::ExtraPod)?;
-    let owners = super::wanted::movable(scene, leaving, pod, need).ok()?;
+    let owners = super::wanted::may_begin(scene, leaving, pod, need).ok()?;
     let place = (owners.deployment.uid.clone(), leaving.node.name.clone());
     let setback = scene.attempts.setback(&place, scene.clock.now());
     scene.clock.changes_at(setback.and_then(|setback| setback.retry_at));

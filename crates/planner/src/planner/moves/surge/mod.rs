@@ -1,16 +1,19 @@
-//! Starts the replacement of a pod before its eviction.
+//! Gets pods past the PDBs that never allow their eviction: by a move where the pod can run twice, and otherwise by a restart.
 //!
-//! One patch hands the pod from its ReplicaSet to its Deployment. The pod goes on serving, and the ReplicaSet creates a replacement. The
-//! budget then counts one more healthy pod, but expects no more than before, so it allows an eviction. The opposite patch hands the pod back.
+//! A move starts the replacement first. One patch hands the pod from its ReplicaSet to its Deployment. The pod goes on serving, and the
+//! ReplicaSet creates a replacement. The budget then counts one more healthy pod, but expects no more than before, so it allows an eviction.
+//! The opposite patch hands the pod back. A restart deletes the pod while all other pods of its budgets are available.
 //!
-//! A move has no owner. [`decide`] follows from the cluster, so plans and all helpers choose the same pods, and continue each other's moves.
+//! [`decide`] follows from the cluster, so plans and all helpers choose the same pods, and continue each other's moves.
 //!
 //! | file | content |
 //! | --- | --- |
 //! | `scene.rs` | the input, and the report |
-//! | `nodes.rs` `karpenter.rs` | which nodes are leaving |
-//! | `wanted.rs` | which of their pods need a move |
+//! | `nodes.rs` `karpenter.rs` | which nodes are being emptied |
+//! | `wanted.rs` | which of their pods need a move or a restart, and for how long a move is wanted |
 //! | `begin.rs` `end.rs` | which moves begin and end now |
+//! | `room.rs` | whether their replacements fit |
+//! | `restarts.rs` | which pods are marked and deleted now |
 //! | `plans.rs` | what a plan adds |
 
 mod begin;
@@ -18,65 +21,86 @@ mod end;
 mod karpenter;
 mod nodes;
 pub mod plans;
+mod restarts;
+mod room;
 mod scene;
 mod wanted;
 
+use std::cell::OnceCell;
 use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use crate::cluster::{Node, Pod, PodPhase};
+use super::deadline;
+use crate::cluster::{Node, Pod, PodKey, PodPhase};
 use crate::explain::Explainer;
 use crate::memory::Attempts;
 use crate::planner::context::Context;
 use crate::planner::decision::helper::{HelpedWorkload, Helper, HelperMode};
-use crate::planner::decision::pod_patch::PodPatch;
+use crate::planner::decision::pod_deletion::PodDeletion;
+use crate::planner::decision::pod_patch::{MoveEnd, PodPatch};
 use crate::planner::draft::plan::PlanDraft;
+use room::Room;
 use scene::{LeavingNode, Report, Scene, Stage};
 
 /// What to do now.
 #[derive(Debug, Default)]
 pub struct Moves {
     pub patches: Vec<PodPatch>,
+    pub deletions: Vec<PodDeletion>,
+    /// The pods whose moves end, and why. Their replacements may need a patch first.
+    pub endings: Vec<(PodKey, MoveEnd)>,
     /// By namespace and name.
     pub workloads: Vec<HelpedWorkload>,
     /// When time alone changes something.
     pub wake_at: Option<Timestamp>,
 }
 
-/// Decides which moves end, and which ones a helper begins.
+/// Decides which moves end, and which moves and restarts a helper begins.
 #[must_use]
 pub fn decide(explainer: &Explainer<'_>, attempts: &Attempts, helper: Option<&Helper>) -> Moves {
-    with_nodes(&Scene::new(explainer, attempts, helper), Vec::new())
+    with_nodes(&Scene::new(explainer, attempts, helper), Vec::new(), Vec::new())
 }
 
-/// Decides the same for the helper of this process and for its plans together.
+/// Decides the same for the helper of this process and for its plans together, with the deletions at the deadlines of these plans.
 pub fn decide_with_plans(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> Moves {
     let helper = ctx.settings.helper.as_ref();
     if !ctx.mode.knows_all_plans && helper.is_none() {
         return Moves::default();
     }
     let of_plans = drafts.iter().flat_map(|draft| plans::nodes(draft, ctx)).collect();
-    with_nodes(&Scene::new(&ctx.explainer, &ctx.memory.attempts, helper), of_plans)
+    let overdue = drafts.iter().flat_map(|draft| deadline::deletions(draft, ctx)).collect();
+    let policies = ctx.mode.knows_all_plans.then(|| drafts.iter().map(|it| (it.uid(), &it.policy)).collect());
+    let scene = Scene { plans: policies, ..Scene::new(&ctx.explainer, &ctx.memory.attempts, helper) };
+    with_nodes(&scene, of_plans, overdue)
 }
 
-fn with_nodes<'a>(scene: &Scene<'_, 'a>, mut nodes: Vec<LeavingNode<'a>>) -> Moves {
-    let ((patches, report), wake_at) = scene.clock.watch(|| {
+fn with_nodes<'a>(
+    scene: &Scene<'_, 'a>,
+    mut nodes: Vec<LeavingNode<'a>>,
+    mut deletions: Vec<PodDeletion>,
+) -> Moves {
+    let (moves, wake_at) = scene.clock.watch(|| {
         if let Some(helper) = scene.helper.filter(|helper| helper.mode == HelperMode::Move) {
             nodes.extend(nodes::of_others(scene, helper));
             nodes.extend(karpenter::awaited_nodes(scene, helper));
         }
         let mut report = Report::default();
         let wanted = wanted::on(scene, &nodes, &mut report);
-        let mut patches = end::moves(scene, &wanted, &mut report);
-        let begun = begin::moves(scene, &nodes, &wanted, &patches, &mut report);
+        let (mut patches, endings) = end::moves(scene, &wanted.moves, &mut report);
+        let open = OnceCell::new();
+        let mut room = Room::new(scene.cluster, &nodes, &wanted, &open);
+        let begun = begin::moves(scene, &wanted.moves, &patches, &mut room, &mut report);
         patches.extend(begun);
-        (patches, report)
+        deletions.extend(restarts::due(scene, &wanted.restarts, &mut room, &mut report));
+        let (marks, deletions) = restarts::in_turn(scene, deletions);
+        patches.extend(marks);
+        Moves { patches, deletions, endings, workloads: report.into_workloads(), wake_at: None }
     });
-    Moves { patches, workloads: report.into_workloads(), wake_at }
+    Moves { wake_at, ..moves }
 }
 
-/// Returns the workloads that a helper would move, or could not, if each of these nodes were drained in turn.
+/// Returns the workloads that a helper would move or restart, or could not, if each of these nodes were drained in turn.
 #[must_use]
 pub fn preview<'a>(
     explainer: &Explainer<'a>,
@@ -87,7 +111,7 @@ pub fn preview<'a>(
     let scene = Scene::new(explainer, &attempts, Some(helper));
     let selected = nodes.filter(|node| helper.nodes.matches(&node.labels));
     let mut nodes: Vec<LeavingNode<'_>> =
-        selected.map(|node| nodes::with_pods(&scene, helper, node, Stage::Cordoned)).collect();
+        selected.map(|node| nodes::with_pods(&scene, helper, node, Stage::Previewed)).collect();
     // A pod that is still starting will be Ready at the time of the drain.
     for pod in nodes.iter_mut().flat_map(|on| &mut on.pods) {
         if !pod.ready && pod.just_starting(scene.clock.now()) {

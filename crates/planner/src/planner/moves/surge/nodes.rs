@@ -1,4 +1,4 @@
-//! The nodes that others drain, or are going to.
+//! The nodes that others are emptying.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,14 +7,14 @@ use jiff::SignedDuration;
 
 use super::scene::{LeavingNode, Scene, Stage};
 use crate::budget;
-use crate::cluster::{Cloud, DrainSign, Node, Pod, REMOVAL_TAINTS, Text};
+use crate::cluster::{Claim, Cloud, Cluster, DrainSign, Node, Pod, REMOVAL_TAINTS, Text};
 use crate::planner::decision::helper::{Helper, Namespaces};
-use crate::planner::stored::claims::Claim;
 
 /// How long a drain may take if nothing else is known.
 const DEFAULT_LIMIT: SignedDuration = SignedDuration::from_mins(15);
 
-/// Returns the selected nodes that are cordoned, or have the taint of a drainer.
+/// Returns the selected nodes that are being emptied. A cordon alone is no sign of that: people cordon a node to debug it, and EKS cordons
+/// all old nodes hours before their turn.
 pub fn of_others<'a>(scene: &Scene<'_, 'a>, helper: &Helper) -> Vec<LeavingNode<'a>> {
     let cluster = scene.cluster;
     let is_helped = |node: &&Arc<Node>| {
@@ -34,7 +34,10 @@ pub fn of_others<'a>(scene: &Scene<'_, 'a>, helper: &Helper) -> Vec<LeavingNode<
         let nodes = cluster.nodes_with_drain_sign().chain(cluster.marked_nodes());
         nodes.filter(is_helped).map(|node| (&node.name, node)).collect()
     };
-    nodes.into_values().map(|node| with_pods(scene, helper, node, stage(scene, node))).collect()
+    nodes
+        .into_values()
+        .filter_map(|node| Some(with_pods(scene, helper, node, stage(cluster, node)?)))
+        .collect()
 }
 
 /// Returns a node with those of its pods that a budget selects, and that the helper may move.
@@ -60,7 +63,7 @@ pub fn with_pods<'a>(
         stage,
         limit: helper.timeout.or(of_provider).unwrap_or(DEFAULT_LIMIT),
         policy: Arc::clone(&scene.policy),
-        is_of_plan: false,
+        plan: None,
         pods: cluster.pods_on(&node.name).filter(is_meant).cloned().collect(),
     }
 }
@@ -70,9 +73,13 @@ pub fn is_evicted(pod: &Pod) -> bool {
     pod.is_active() && !pod.stays()
 }
 
-/// The requests of a drainer are not visible. But it would have evicted each pod that nothing holds.
-fn stage(scene: &Scene<'_, '_>, node: &Node) -> Stage {
-    let cluster = scene.cluster;
+/// Whether anybody empties a node.
+pub fn is_emptied(cluster: &Cluster, node: &Node) -> bool {
+    node.is_leaving() && stage(cluster, node).is_some()
+}
+
+/// Returns what shows that a cordoned or tainted node is being emptied.
+fn stage(cluster: &Cluster, node: &Node) -> Option<Stage> {
     let is_held = |pod: &Arc<Pod>| {
         let is_helped =
             || cluster.deployment_of(pod).is_some_and(|of| cluster.extra_pods_of(&of.uid).next().is_some());
@@ -82,6 +89,8 @@ fn stage(scene: &Scene<'_, '_>, node: &Node) -> Stage {
             || !budget::verdict(cluster, pod).cause.evicts()
             || is_helped()
     };
-    let is_announced = DrainSign::on(node).is_none_or(|sign| sign.means_drain());
-    if is_announced || cluster.pods_on(&node.name).all(is_held) { Stage::Emptied } else { Stage::Cordoned }
+    if DrainSign::on(node).is_none_or(|sign| sign.means_drain()) || cluster.has_seen_eviction(&node.name) {
+        return Some(Stage::Drained);
+    }
+    cluster.pods_on(&node.name).all(is_held).then_some(Stage::Held)
 }

@@ -1,20 +1,20 @@
-//! What `pods.surge` adds to the moves: the nodes of a plan, and the waits of their other pods.
+//! What a plan adds to the moves and restarts: the nodes of a plan, and the waits of their other pods.
 
 use std::sync::Arc;
 
 use super::scene::{LeavingNode, Stage};
 use crate::api::Reason;
-use crate::cluster::{Pod, Text};
+use crate::cluster::{Claim, Pod, Text};
 use crate::explain::{Owners, Treatment};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::stored::claims::Claim;
+use crate::planner::pods::moved_owners;
 use crate::planner::stored::plan_state::NodeState;
 
-/// Returns the nodes from which a plan moves pods now, with the pods that nothing else holds back.
+/// Returns the nodes from which a plan moves or restarts pods now, with the pods that nothing else holds back.
 pub(super) fn nodes<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Vec<LeavingNode<'a>> {
-    if !draft.policy.surges() {
+    if !draft.policy.surges() && !draft.policy.restarts() {
         return Vec::new();
     }
     let mut names: Vec<&Text> =
@@ -31,18 +31,18 @@ pub(super) fn nodes<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Vec<Leaving
     let policy = Arc::new(draft.policy.clone());
     let may_move = |judged: &&JudgedPod| {
         let is_free = judged.judgement.has_budget && judged.is_free() && !judged.judgement.holds_pod();
-        judged.judgement.treatment == Treatment::Evict
-            && judged.pod.is_active()
-            && (judged.awaits_surge() || is_free)
+        let is_moved = policy.surges() && (judged.awaits_surge() || is_free);
+        let is_restarted = judged.awaits_restart() && moved_owners::status_allows_eviction(draft, judged);
+        judged.judgement.treatment == Treatment::Evict && judged.pod.is_active() && (is_moved || is_restarted)
     };
     let leaving = |name: &Text| {
         let pods = draft.pods.get(name)?.pods.iter().filter(may_move);
         Some(LeavingNode {
             node: ctx.cluster.node(name).filter(|node| node.is_leaving())?,
-            stage: Stage::Emptied,
+            stage: Stage::Drained,
             limit: draft.plan.spec.node_timeout().value(),
             policy: Arc::clone(&policy),
-            is_of_plan: true,
+            plan: Some(draft.uid().into()),
             pods: pods.map(|judged| Arc::clone(&judged.pod)).collect(),
         })
     };

@@ -1,19 +1,18 @@
-//! The input of the decision about moves, and its report.
+//! The input of the decision about moves and restarts, and its report.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use jiff::SignedDuration;
 
-use crate::api::{EventReason, Loss, PodPolicy, PodRule};
-use crate::cluster::{Cluster, Node, Pod, Text};
-use crate::explain::{Clock, Explainer, Need, Owners};
+use crate::api::{EventReason, PodPolicy};
+use crate::cluster::{Claim, Cluster, Node, Pod, Text};
+use crate::explain::{Clock, Explainer, Need, Owners, policy_of_helper};
 use crate::memory::{Attempts, Place};
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
-use crate::planner::decision::helper::{HelpedWorkload, Helper};
+use crate::planner::decision::helper::{HelpedWorkload, Helper, Namespaces};
 use crate::planner::decision::pod_patch::{MoveEnd, MoveStep, PodPatch};
 use crate::planner::messages;
-use crate::planner::stored::claims::Claim;
 
 pub struct Scene<'s, 'a> {
     pub cluster: &'a Cluster,
@@ -23,40 +22,59 @@ pub struct Scene<'s, 'a> {
     pub helper: Option<&'s Helper>,
     /// The rules for the nodes that others drain.
     pub policy: Arc<PodPolicy>,
+    /// The same where the helper has a pod deleted.
+    pub policy_to_delete: PodPolicy,
+    /// The rules of all plans by their uids, if this process is the controller.
+    pub plans: Option<BTreeMap<&'s str, &'s PodPolicy>>,
 }
 
-/// How far the drain of a node has come. The most urgent stage is first.
+/// What shows that a node is being emptied. The clearest sign is first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
-    /// Somebody evicts its pods.
-    Emptied,
-    /// Its drain may come much later. EKS cordons all old nodes at once.
-    Cordoned,
+    /// It has a claim or the taint of a drainer, or has lost a pod by an eviction since its cordon.
+    Drained,
+    /// It is cordoned, and has no pod that could be evicted. The requests of a drainer are not visible.
+    Held,
     /// It still takes pods. Karpenter would begin if its PDBs allowed an eviction.
     Drifted,
+    /// Nothing does. A preview asks what its drain would need.
+    Previewed,
 }
 
-/// A node whose pods may move.
+/// A node whose pods may be moved or restarted.
 pub struct LeavingNode<'a> {
     pub node: &'a Node,
     pub stage: Stage,
     /// How long its drain may take.
     pub limit: SignedDuration,
     pub policy: Arc<PodPolicy>,
-    /// Whether a plan drains it. That plan has already left out the pods that it may not evict.
-    pub is_of_plan: bool,
+    /// The uid of the plan that drains it. That plan has already left out the pods that it may not evict.
+    pub plan: Option<Text>,
     pub pods: Vec<Arc<Pod>>,
 }
 
-/// A pod that needs a move, and can have one.
+/// The pods that need help and can get it, in the order in which every helper takes them.
+#[derive(Default)]
 pub struct Wanted<'w, 'a> {
+    pub moves: Vec<WantedMove<'w, 'a>>,
+    pub restarts: Vec<WantedRestart<'w, 'a>>,
+}
+
+pub struct WantedMove<'w, 'a> {
     pub pod: &'w Arc<Pod>,
     pub on: &'w LeavingNode<'a>,
     pub need: Need,
     pub owners: Owners<'a>,
 }
 
-impl Wanted<'_, '_> {
+pub struct WantedRestart<'w, 'a> {
+    pub pod: &'w Arc<Pod>,
+    pub on: &'w LeavingNode<'a>,
+    /// What it costs, in words.
+    pub cost: String,
+}
+
+impl WantedMove<'_, '_> {
     pub fn place(&self) -> Place {
         (self.owners.deployment.uid.clone(), self.on.node.name.clone())
     }
@@ -64,17 +82,22 @@ impl Wanted<'_, '_> {
 
 impl<'s, 'a> Scene<'s, 'a> {
     pub fn new(explainer: &'s Explainer<'a>, attempts: &'s Attempts, helper: Option<&'s Helper>) -> Self {
-        let mut policy = crate::explain::policy_of_helper();
-        if helper.is_some_and(|helper| helper.deletes_data) {
-            policy.rules.push(PodRule { allow: vec![Loss::NodeData], ..PodRule::default() });
-        }
-        let policy = Arc::new(policy);
-        Self { cluster: explainer.cluster(), clock: explainer.clock(), explainer, attempts, helper, policy }
+        let policy_to_delete = helper.unwrap_or(&Helper::default()).policy_to_delete();
+        let (cluster, clock, policy) = (explainer.cluster(), explainer.clock(), Arc::new(policy_of_helper()));
+        Self { cluster, clock, explainer, attempts, helper, policy, policy_to_delete, plans: None }
     }
 
-    /// Whether a HorizontalPodAutoscaler would add replicas for as long as an extra pod stays.
-    pub fn grows_with_extra_pod(&self, owners: Owners<'_>) -> bool {
-        self.cluster.autoscaler_of(owners.deployment).is_some_and(|autoscaler| autoscaler.counts_memory)
+    /// Whether the helper is the controller.
+    pub fn is_unattended(&self) -> bool {
+        self.helper.is_some_and(|helper| helper.is_unattended)
+    }
+
+    /// Whether this process may change a pod. A command that is limited to some namespaces changes nothing in others.
+    pub fn may_change(&self, pod: &Pod) -> bool {
+        match self.helper.map(|helper| &helper.namespaces) {
+            Some(Namespaces::Named(names)) if !names.contains(&pod.namespace) => false,
+            _ => !pod.terminating(),
+        }
     }
 
     /// Returns the patch for a step, with its events.
@@ -96,7 +119,7 @@ impl<'s, 'a> Scene<'s, 'a> {
                     if matches!(end, MoveEnd::Failed(_)) { Severity::Warning } else { Severity::Normal };
                 Some((severity, EventReason::PodNotMoved, messages::move_ends(&name, end)))
             }
-            MoveStep::DeleteFirst(_) => None,
+            MoveStep::DeleteFirst(_) | MoveStep::Mark(_) => None,
         };
         let claim = self.cluster.node(&node).and_then(|node| Claim::on(node));
         let plan = claim.filter(|claim| claim.expires.is_none()).map(|claim| claim.uid.to_owned());

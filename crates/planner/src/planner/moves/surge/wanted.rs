@@ -1,28 +1,71 @@
-//! Which pods of the leaving nodes need a move.
+//! Which pods of the leaving nodes need a move or a restart. A move lasts for as long as the same rule wants it.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use jiff::SignedDuration;
 
-use super::scene::{LeavingNode, Report, Scene, Stage, Wanted};
-use crate::api::{Eviction, Loss, PodPolicy, after};
-use crate::cluster::{BudgetKey, Pod, Startup, Text};
-use crate::explain::{Need, Owners, PodLoss, Treatment};
+use super::scene::{LeavingNode, Report, Scene, Stage, Wanted, WantedMove, WantedRestart};
+use crate::api::{Loss, PodPolicy, after};
+use crate::cluster::{BudgetKey, Claim, Move, Mover, Node, Pod, Startup, Text};
+use crate::explain::{Need, Owners, PodLoss, Restart, Treatment};
+use crate::planner::decision::helper::HelpedRestart;
+use crate::planner::decision::pod_patch::MoveEnd;
 use crate::planner::messages;
 
 /// A pod and its node.
 type Placed<'w, 'a> = (&'w LeavingNode<'a>, &'w Arc<Pod>);
 
-/// Returns the pods that need a move and can have one, in the order in which every helper takes them.
+/// Returns the pods that need help and can get it, and reports the others.
 pub fn on<'w, 'a>(
     scene: &Scene<'_, 'a>,
     nodes: &'w [LeavingNode<'a>],
     report: &mut Report,
-) -> Vec<Wanted<'w, 'a>> {
-    let cluster = scene.cluster;
-    let mut needs: Vec<(Placed<'w, 'a>, Need)> = Vec::new();
-    // The nodes that are being emptied share the allowance of a budget. Each other node will have it for itself.
+) -> Wanted<'w, 'a> {
+    let mut wanted = Wanted::default();
+    for ((on, pod), need) in needs(scene, nodes) {
+        let workload = report.of(scene.cluster, pod);
+        workload.held_pods += 1;
+        let losses = scene.explainer.losses(pod, &on.policy);
+        let empty_dirs =
+            losses.iter().filter(|loss| loss.kind() == Loss::EmptyDir).flat_map(PodLoss::details);
+        workload.empty_dirs.extend(empty_dirs.map(str::to_owned));
+        let why = match may_begin(scene, on, pod, need) {
+            Ok(owners) => {
+                workload.deletes |= need == Need::Removal;
+                wanted.moves.push(WantedMove { pod, on, need, owners });
+                continue;
+            }
+            Err(why) => why,
+        };
+        match restart(scene, on, pod, need) {
+            Some(Restart { obstacle: None, is_allowed, is_labelled, cost }) => {
+                if is_allowed && is_labelled {
+                    wanted.restarts.push(WantedRestart { pod, on, cost: cost.clone() });
+                } else {
+                    workload.obstacle.get_or_insert_with(|| why.clone());
+                }
+                let (needs_flag, needs_label) = (!is_allowed, !is_labelled);
+                workload.restart.get_or_insert(HelpedRestart { cause: why, cost, needs_flag, needs_label });
+            }
+            Some(Restart { obstacle: Some(also), is_allowed: true, .. }) if also != why => {
+                workload.obstacle.get_or_insert(format!("{why}; and it cannot be restarted: {also}"));
+            }
+            _ => drop(workload.obstacle.get_or_insert(why)),
+        }
+    }
+    wanted.moves.sort_by_key(|it| (it.on.stage, it.need, &it.on.node.name, &it.pod.namespace, &it.pod.name));
+    // A pod that is down already goes first, because the others wait for it.
+    wanted
+        .restarts
+        .sort_by_key(|it| (it.pod.ready, it.on.stage, &it.on.node.name, &it.pod.namespace, &it.pod.name));
+    wanted
+}
+
+/// Returns the pods that cannot leave without help, or not in time.
+fn needs<'w, 'a>(scene: &Scene<'_, 'a>, nodes: &'w [LeavingNode<'a>]) -> Vec<(Placed<'w, 'a>, Need)> {
+    let mut needs = Vec::new();
+    // The nodes that are being emptied share the allowance of a budget. In a preview, each node has it for itself.
     let mut queues: BTreeMap<(BudgetKey, Option<&Text>), Vec<Placed<'w, 'a>>> = BTreeMap::new();
     for on in nodes {
         for pod in &on.pods {
@@ -30,9 +73,9 @@ pub fn on<'w, 'a>(
                 needs.push(((on, pod), need));
             } else if pod.ready
                 && on.stage != Stage::Drifted
-                && let Some(budget) = cluster.budgets_of(pod).next()
+                && let Some(budget) = scene.cluster.budgets_of(pod).next()
             {
-                let alone = (on.stage != Stage::Emptied).then_some(&on.node.name);
+                let alone = (on.stage == Stage::Previewed).then_some(&on.node.name);
                 queues.entry((budget.key(), alone)).or_default().push((on, pod));
             }
         }
@@ -42,55 +85,82 @@ pub fn on<'w, 'a>(
             needs.extend(queue.into_iter().map(|placed| (placed, Need::Speed)));
         }
     }
-    let mut wanted = Vec::new();
-    for ((on, pod), need) in needs {
-        let workload = report.of(cluster, pod);
-        workload.held_pods += 1;
-        match movable(scene, on, pod, need) {
-            Ok(owners) => {
-                workload.deletes |= need == Need::Removal;
-                wanted.push(Wanted { pod, on, need, owners });
-            }
-            Err(why) => drop(workload.obstacle.get_or_insert(why)),
-        }
-    }
-    wanted.sort_by_key(|it| (it.on.stage, it.need, &it.on.node.name, &it.pod.namespace, &it.pod.name));
-    wanted
+    needs
 }
 
-/// Returns the owners of a pod, or what forbids its move from this node.
-pub fn movable<'a>(
+/// Returns the owners of a pod, or what forbids its move under a policy.
+fn movable<'a>(
+    scene: &Scene<'_, 'a>,
+    policy: &PodPolicy,
+    pod: &Pod,
+    need: Need,
+) -> Result<Owners<'a>, String> {
+    let owners = scene.explainer.movable(pod, policy, need)?;
+    if scene.explainer.treatment(pod, policy) != Treatment::Evict {
+        return Err(messages::kept_from_move(&scene.explainer.refused_losses(pod, policy)));
+    }
+    Ok(owners)
+}
+
+/// Returns the owners of a pod, or why this process does not move it from this node.
+pub fn may_begin<'a>(
     scene: &Scene<'_, 'a>,
     on: &LeavingNode<'_>,
     pod: &Pod,
     need: Need,
 ) -> Result<Owners<'a>, String> {
-    let owners = scene.explainer.movable(pod, need)?;
-    if on.is_of_plan {
-        return Ok(owners);
+    if on.plan.is_some() {
+        let owners = scene.explainer.movable(pod, &on.policy, need)?;
+        return if on.policy.surges() { Ok(owners) } else { Err(messages::PLAN_MOVES_NO_POD.to_owned()) };
     }
-    if scene.explainer.treatment(pod, &on.policy) != Treatment::Evict {
-        return Err(messages::kept_from_move(&scene.explainer.refused_losses(pod, &on.policy)));
-    }
-    if need == Need::Removal && on.stage == Stage::Drifted {
-        return Err(messages::NO_REMOVAL_IN_SERVICE.to_owned());
-    }
-    if need == Need::Removal && has_kept_data(scene, pod) {
-        return Err(messages::NO_REMOVAL_WITH_DATA.to_owned());
-    }
-    Ok(owners)
+    let owners = movable(scene, &on.policy, pod, need)?;
+    let why = match on.stage {
+        _ if need != Need::Removal => return Ok(owners),
+        Stage::Drifted => messages::NO_DELETION_IN_SERVICE,
+        Stage::Held if scene.is_unattended() => messages::NO_REMOVAL_WITHOUT_DRAIN,
+        _ if !scene.explainer.refused_losses(pod, &scene.policy_to_delete).is_empty() => {
+            messages::NO_REMOVAL_WITH_DATA
+        }
+        _ => return Ok(owners),
+    };
+    Err(why.to_owned())
 }
 
-/// Whether the deletion of a pod would cost local data, and nobody has allowed that.
-pub fn has_kept_data(scene: &Scene<'_, '_>, pod: &Pod) -> bool {
-    let policy = PodPolicy {
-        empty_dir: Some(Eviction::IfMarkedSafe),
-        rules: Vec::new(),
-        ..PodPolicy::clone(&scene.policy)
+/// Returns the restart of a pod that has no move.
+fn restart(scene: &Scene<'_, '_>, on: &LeavingNode<'_>, pod: &Pod, need: Need) -> Option<Restart> {
+    let policy = if on.plan.is_some() { &on.policy } else { &scene.policy_to_delete };
+    let mut restart = scene.explainer.restart(pod, policy, need)?;
+    if on.stage == Stage::Drifted {
+        restart.obstacle.get_or_insert_with(|| messages::NO_DELETION_IN_SERVICE.to_owned());
+    }
+    Some(restart)
+}
+
+/// Returns why whoever has begun a move would not want it now. A helper cannot know that of a plan that still has the node.
+pub fn why_not(scene: &Scene<'_, '_>, node: &Node, pod: &Pod, record: &Move) -> Option<MoveEnd> {
+    let is_helped =
+        || scene.helper.is_some_and(|helper| helper.namespaces.contains(scene.cluster, &pod.namespace));
+    let policy = match &record.by {
+        Some(Mover::Plan(uid)) => {
+            let has_node = Claim::on(node).is_some_and(|claim| *claim.uid == **uid);
+            let policy = if has_node { Some(*scene.plans.as_ref()?.get(&**uid)?) } else { None };
+            let Some(policy) = policy.filter(|policy| policy.surges()) else {
+                return Some(MoveEnd::Unwanted(messages::PLAN_HAS_ENDED));
+            };
+            policy
+        }
+        Some(Mover::Controller) if scene.plans.is_some() && !is_helped() => {
+            return Some(MoveEnd::Unwanted(messages::NAMESPACE_HAS_LEFT));
+        }
+        Some(Mover::Controller) | None => &scene.policy,
     };
-    let is_data = |loss: &PodLoss| matches!(loss.kind(), Loss::EmptyDir | Loss::NodeData);
-    !scene.helper.is_some_and(|helper| helper.deletes_data)
-        && scene.explainer.refused_losses(pod, &policy).iter().any(is_data)
+    // A pod that is unready for a while keeps its move.
+    let when_ready = || scene.explainer.need(&Pod { ready: true, ..pod.clone() }, policy);
+    let for_speed = record.for_speed && scene.cluster.budgets_of(pod).next().is_some();
+    match scene.explainer.need(pod, policy).or_else(when_ready).or(for_speed.then_some(Need::Speed)) {
+        Some(need) => movable(scene, policy, pod, need).err().map(MoveEnd::Forbidden),
+        None => Some(MoveEnd::Unwanted(messages::NEED_HAS_ENDED)),
+    }
 }
 
 /// Whether a budget needs more than half of the time limit to let these pods go. Once they have got help, they keep it.

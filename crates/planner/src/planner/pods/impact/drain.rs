@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::api::{DrainPlanSpec, Loss, NodeSignal, Outlook, PodPolicy, Reason};
 use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy};
-use crate::explain::{Explainer, PodLoss, Treatment, completion_limit, losses};
+use crate::explain::{Explainer, PodLoss, Treatment, completion_limit, losses, restart_cost};
 use crate::planner::decision::input::Settings;
 use crate::planner::pods::moving_pods::nodes_afterwards;
 use crate::planner::pods::stranded::{MAX_NODES, spare_pods};
@@ -44,6 +44,14 @@ impl Drain<'_, '_> {
                 )
         });
         judgement.treatment == Treatment::Evict && !judgement.moved_by_surge && !is_spared
+    }
+
+    /// Says what the restart of a pod costs, if it gets one.
+    pub fn cost_of_restart(&self, pod: &Pod) -> Option<String> {
+        if !self.policy.restarts() || !self.explainer.judge(pod, &self.policy).is_restarted {
+            return None;
+        }
+        Some(restart_cost(self.cluster, pod))
     }
 
     /// Returns the pods of the same workload that are Ready or about to be, with the pod itself.

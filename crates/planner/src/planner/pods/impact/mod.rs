@@ -80,6 +80,7 @@ pub fn of_node(
         if pod.ready && explainer.would_not_recreate(pod) && drain.evicts(pod) {
             impact.not_recreated.insert(workload_name(cluster, pod));
         }
+        impact.restarted.extend(drain.cost_of_restart(pod).map(|cost| (workload_name(cluster, pod), cost)));
         for loss in drain.losses(pod) {
             match loss {
                 PodLoss::EmptyDir(_) if !is_hook_of_chart(pod) => {

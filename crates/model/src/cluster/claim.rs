@@ -4,9 +4,9 @@ use std::fmt;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::Node;
 use crate::api::words::instant;
 use crate::api::{after, names};
-use crate::cluster::Node;
 
 /// How long the claim of a command lasts, and when the command renews it.
 const LIFETIME: SignedDuration = SignedDuration::from_mins(3);
