@@ -40,6 +40,7 @@ mod planted;
 mod promises;
 mod quiet;
 mod rare;
+mod restarts;
 mod results;
 mod rolls;
 mod run;
@@ -75,6 +76,7 @@ const SUITES: &[(&str, Suite)] = &[
     ("outages", || report(&outages::run(seed(), clusters(40)))),
     ("losses", || report(&losses::run(seed(), clusters(10)))),
     ("moves", || report(&moves::run(seed(), clusters(40)))),
+    ("restarts", || report(&restarts::run(seed(), clusters(40)))),
     ("incidents", || report(&incidents::run(seed(), number("DAYS").unwrap_or(1)))),
     ("year", || report(&year::run(seed(), number("YEARS").unwrap_or(1), number("WEEKS").unwrap_or(52)))),
     #[cfg(feature = "planted")]

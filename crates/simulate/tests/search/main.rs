@@ -20,6 +20,7 @@ mod moves;
 #[cfg(feature = "planted")]
 mod planted;
 mod promises;
+mod restarts;
 mod search;
 mod setups;
 mod state;
@@ -34,40 +35,34 @@ fn main() -> ExitCode {
     }
     let disturbances =
         variable("DISTURBANCES").map_or(1, |text| text.parse().expect("a number in DISTURBANCES"));
-    let mut setups = setups::all();
-    setups.retain(|setup| setup.name.contains(&variable("ONLY").unwrap_or_default()));
-    let mut of_moves = moves::SETUPS.to_vec();
-    of_moves.retain(|setup| setup.name.contains(&variable("ONLY").unwrap_or_default()));
+    let is_chosen = |name: &str| name.contains(&variable("ONLY").unwrap_or_default());
+    let (mut exit, mut searched) = (ExitCode::SUCCESS, 0);
+    let mut report = |name: &str, disturbances: u8, result: Result<usize, String>| {
+        searched += 1;
+        match result {
+            Ok(states) => println!(
+                "{name:<34} {states:>9} states keep the promises (disturbances: up to {disturbances})"
+            ),
+            Err(way) => {
+                println!("{name}: {way}");
+                exit = ExitCode::FAILURE;
+            }
+        }
+    };
+    for setup in moves::SETUPS.into_iter().filter(|setup| is_chosen(setup.name)) {
+        report(setup.name, disturbances, moves::search(setup, disturbances));
+    }
+    if is_chosen(restarts::NAME) {
+        report(restarts::NAME, disturbances, restarts::search(disturbances));
+    }
+    for setup in setups::all().into_iter().filter(|setup| is_chosen(setup.name)) {
+        let (name, disturbances) = (setup.name, setup.kind.disturbances(disturbances));
+        report(name, disturbances, search::run(setup, disturbances));
+    }
     assert!(
-        setups.len() + of_moves.len() > 0,
-        "ONLY matches no name in setups.rs or moves.rs of crates/simulate/tests/search"
+        searched > 0,
+        "ONLY matches no name in setups.rs, moves.rs or restarts.rs of crates/simulate/tests/search"
     );
-    let mut exit = ExitCode::SUCCESS;
-    for setup in of_moves {
-        let name = setup.name;
-        match moves::search(setup, disturbances) {
-            Ok(states) => println!(
-                "{name:<34} {states:>9} states keep the promises (disturbances: up to {disturbances})"
-            ),
-            Err(way) => {
-                println!("{name}: {way}");
-                exit = ExitCode::FAILURE;
-            }
-        }
-    }
-    for setup in setups {
-        let name = setup.name;
-        let disturbances = setup.kind.disturbances(disturbances);
-        match search::run(setup, disturbances) {
-            Ok(states) => println!(
-                "{name:<34} {states:>9} states keep the promises (disturbances: up to {disturbances})"
-            ),
-            Err(way) => {
-                println!("{name}: {way}");
-                exit = ExitCode::FAILURE;
-            }
-        }
-    }
     let rules = coverage::table(promises::RULES, variable("ONLY").is_none());
     println!("{}", rules.as_ref().unwrap_or_else(|failure| failure));
     if rules.is_ok() { exit } else { ExitCode::FAILURE }
