@@ -149,7 +149,7 @@ docs: # Writes the generated pages of docs/reference from the code, the chart's 
 	@$(STAGE) "reference of the metrics" env MAKE_DOCS=1 $(TEST) --lib -- metrics::tests::page::
 
 # Fuzz runs without SEED use the seeds from 1 on, then a fifth as many steps from a random seed, which is printed.
-.PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks beside-kubectl beside-loop rolls outages losses moves
+.PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks beside-kubectl beside-loop rolls outages losses moves restarts
 fuzz: # Simulates random drains with faults and checks the invariants after every step. [STEPS=50000 SEED=n DIGESTS=1]
 	@$(STAGE) "build" $(FUZZ) --no-run
 	@STEPS=$(or $(STEPS),50000) SEED=$(SEED) $(FUZZ) -- fuzz
@@ -179,19 +179,22 @@ losses: # Checks that no way to leave a node loses what nobody has allowed, or l
 moves: # Lets two helpers start replacements first for two drainers, with rollouts, autoscalers and kills. [CLUSTERS=300 SEED=n]
 	@$(STAGE) "replacements that start first" env CLUSTERS=$(or $(CLUSTERS),300) SEED=$(SEED) $(FUZZ) -- moves
 
-fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters, beside-kubectl, impacts, outages and moves for 40, beside-loop for 20, rolls for 15 and losses for 4, from seed 1 on.
+restarts: # Lets two plans and unblock --restart empty one pool, with stale watches, priorities and kills. [CLUSTERS=300 SEED=n]
+	@$(STAGE) "restarts" env CLUSTERS=$(or $(CLUSTERS),300) SEED=$(SEED) $(FUZZ) -- restarts
+
+fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters, beside-kubectl, impacts, outages, moves and restarts for 40, beside-loop for 20, rolls for 15 and losses for 4, from seed 1 on.
 	@$(STAGE) "fuzz: 60,000 steps, 600 clusters" env STEPS=60000 CLUSTERS=600 SEED=1 $(FUZZ) -- fuzz outlooks
-	@$(MAKE) beside-kubectl impacts outages moves CLUSTERS=40 SEED=1
+	@$(MAKE) beside-kubectl impacts outages moves restarts CLUSTERS=40 SEED=1
 	@$(MAKE) beside-loop CLUSTERS=20 SEED=1
 	@$(MAKE) rolls CLUSTERS=15 SEED=1
 	@$(MAKE) losses CLUSTERS=4 SEED=1
 
-fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters, beside-kubectl, impacts and moves for 2,000, beside-loop for 500, and losses for 200.
+fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters, beside-kubectl, impacts, moves and restarts for 2,000, beside-loop for 500, and losses for 200.
 	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(LONG_FUZZ) -- fuzz outlooks
 	@$(STAGE) "plans beside kubectl" env CLUSTERS=2000 $(LONG_FUZZ) -- beside-kubectl
 	@$(STAGE) "plans beside a loop" env CLUSTERS=500 $(LONG_FUZZ) -- beside-loop
 	@$(STAGE) "impacts beside runs" env CLUSTERS=2000 $(LONG_FUZZ) -- impacts
-	@$(STAGE) "replacements that start first" env CLUSTERS=2000 $(LONG_FUZZ) -- moves
+	@$(STAGE) "replacements that start first" env CLUSTERS=2000 $(LONG_FUZZ) -- moves restarts
 	@$(STAGE) "plans that lose nothing" env CLUSTERS=200 $(LONG_FUZZ) -- losses
 
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
@@ -308,7 +311,7 @@ nodes-quick: # Checks that the static programs resolve names. Then runs an insta
 	@$(STAGE) "host names" e2e/systems/names $(static)
 	@PROGRAMS=$(DEBUG)/static $(MAKE) test-nodes ONLY=--quick
 
-.PHONY: database-packages bench-database bench-kured
+.PHONY: database-packages bench-database bench-kured bench-restarts
 database-packages: # Builds all that test-databases and bench-database install. [PROGRAMS=directory]
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "CloudNativePG and PostgreSQL" e2e/nodes/databases/build $(or $(CARGO_TARGET_DIR),target)/nodes/packages/databases
@@ -316,6 +319,11 @@ database-packages: # Builds all that test-databases and bench-database install. 
 
 bench-database: database-packages # Compares a database's time without writes under a plan and under kubectl drain; needs root. [CLUSTERS=2]
 	@$(STAGE) "time without writes" $(TEST) --test nodes -- --bench-database $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+
+bench-restarts: # Upgrades real nodes under etcd and other pods that cannot run twice: by restarts, by DeletePods, and beside unblock; needs root. [CLUSTERS=3 PROGRAMS=directory]
+	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
+	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
+	@$(STAGE) "three upgrades" $(TEST) --test nodes -- --bench-restarts $(if $(CLUSTERS),--test-threads $(CLUSTERS))
 
 bench-kured: database-packages # Compares reboots with kured's; needs root. [KURED=directory with the static program and its two manifests]
 	@install -D --target-directory $(or $(CARGO_TARGET_DIR),target)/nodes/packages/kured "$${KURED:?name its directory}"/kured{,-ds.yaml,-rbac.yaml}

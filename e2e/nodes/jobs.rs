@@ -16,12 +16,12 @@ pub const NAMESPACE: &str = "drainplan-jobs";
 pub const COMPONENT: &str = "--set components.jobs=true";
 const MAINTENANCE: &str = "--selector drainplan.dev/job=maintenance";
 /// The sample that upgrades kubelets, and its plan.
-const UPGRADE: &str = "upgrade-kubelet";
+pub const UPGRADE: &str = "upgrade-kubelet";
 /// The version that the cases write into that sample. The testbed has such a kubelet.
-const VERSION: &str = "1.34.3";
+pub const VERSION: &str = "1.34.3";
 /// The reboot command of the samples.
 pub const REBOOT: &str = "systemd-run --on-active=20 --timer-property=AccuracySec=1 systemctl reboot";
-const KUBELET_RESTART: [(&str, &str); 2] =
+pub const KUBELET_RESTART: [(&str, &str); 2] =
     [("systemctl daemon-reload", "true"), ("systemctl restart kubelet", "restart-this-kubelet")];
 
 /// Applies a sample with some texts replaced. Its plan has the name of the file.
@@ -80,7 +80,7 @@ fn ensure_ever_cordoned(nodes: &Recorder<Node>, expected: &[&str]) -> Result<()>
 }
 
 /// Fails unless all kubelets have the version of the sample.
-async fn ensure_upgraded(cluster: &Cluster) -> Result<()> {
+pub async fn ensure_upgraded(cluster: &Cluster) -> Result<()> {
     let versions = "kubectl get nodes --output 'jsonpath={.items[*].status.nodeInfo.kubeletVersion}'";
     cluster.prints(versions, &format!("v{VERSION} v{VERSION} v{VERSION}")).await
 }

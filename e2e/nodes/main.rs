@@ -19,7 +19,9 @@ mod machine;
 mod pods;
 mod reboots;
 mod requests;
+mod restarts;
 mod standing;
+mod volumes;
 mod waits;
 mod watch;
 
@@ -101,6 +103,10 @@ const WITH_DATABASES: &[Case] = cases![
 /// The two sides of `make bench-database`.
 const BENCHMARK: &[Case] = cases![bench::reboots_by_plan, bench::reboots_by_kubectl];
 
+/// The three sides of `make bench-restarts`, the longest first.
+const UPGRADES: &[Case] =
+    cases![restarts::upgrade_by_deletions, restarts::upgrade_by_restarts, restarts::upgrade_beside_unblock];
+
 /// The two sides of `make bench-kured`.
 const RACE: &[Case] = cases![race::with_drainplan, race::with_kured];
 
@@ -153,6 +159,10 @@ fn main() -> Result<ExitCode> {
         Some("--slow") => Ok(run_all(SLOW, after_flag()).exit_code()),
         Some("--databases") => Ok(run_all(WITH_DATABASES, after_flag()).exit_code()),
         Some("--bench-kured") => Ok(run_all(RACE, after_flag()).exit_code()),
+        Some("--bench-restarts") => {
+            run_all(UPGRADES, after_flag()).exit_if_failed();
+            restarts::compare(&directory().join("logs")).map(|()| ExitCode::SUCCESS)
+        }
         Some("--bench-database") => {
             run_all(BENCHMARK, after_flag()).exit_if_failed();
             bench::compare(&directory().join("logs")).map(|()| ExitCode::SUCCESS)
@@ -218,7 +228,7 @@ fn on_new_cluster(name: &str) -> Result<()> {
 
 #[tokio::main(flavor = "current_thread")]
 async fn run_inside(name: &str) -> Result<()> {
-    let mut cases = CASES.iter().chain(SLOW).chain(WITH_DATABASES).chain(BENCHMARK).chain(RACE).chain(SMALL);
+    let mut cases = [CASES, SLOW, WITH_DATABASES, BENCHMARK, UPGRADES, RACE, SMALL].into_iter().flatten();
     let (_, case) = cases.find(|(known, _)| *known == name).context("no such case")?;
     let cluster = Cluster::connect(directory().join("packages")).await?;
     let result = case(&cluster).await;

@@ -72,17 +72,30 @@ pub async fn during<T>(
     ))
 }
 
-/// Sends one request on a new connection.
+/// Sends one GET on a new connection.
 pub async fn get(address: String, path: &str) -> Result<(), String> {
+    send(&address, &format!("GET {path} HTTP/1.0\r\n\r\n")).await.map(drop)
+}
+
+/// Sends one POST on a new connection, and returns the body of the answer.
+pub async fn post(address: &str, path: &str, body: &Value) -> Result<Value, String> {
+    let body = body.to_string();
+    let request = format!("POST {path} HTTP/1.0\r\nContent-Length: {}\r\n\r\n{body}", body.len());
+    let answer = send(address, &request).await?;
+    let (_, body) = answer.split_once("\r\n\r\n").unwrap_or_default();
+    serde_json::from_str(body).map_err(|error| format!("{error} in {answer:?}"))
+}
+
+async fn send(address: &str, request: &str) -> Result<String, String> {
     let sent = jiff::Timestamp::now();
-    let get = async {
+    let exchange = async {
         let (mut stream, mut answer) = (TcpStream::connect(address).await?, String::new());
-        stream.write_all(format!("GET {path} HTTP/1.0\r\n\r\n").as_bytes()).await?;
+        stream.write_all(request.as_bytes()).await?;
         stream.read_to_string(&mut answer).await?;
         ensure!(answer.contains(" 200 OK"), "the answer is {answer:?}");
-        Ok(())
+        Ok(answer)
     };
-    let answered = tokio::time::timeout(PATIENCE, get).await.unwrap_or_else(|late| Err(late.into()));
+    let answered = tokio::time::timeout(PATIENCE, exchange).await.unwrap_or_else(|late| Err(late.into()));
     answered.map_err(|error| format!("{sent}: {error}"))
 }
 

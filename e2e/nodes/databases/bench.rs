@@ -13,10 +13,10 @@ use kube::Api;
 
 use super::postgres::{Database, Role};
 use super::violations::Violations;
-use super::volumes::Volumes;
 use super::weekly::WeeklyPlan;
 use crate::cluster::{Cluster, NODES, STATE, TIMEOUT};
 use crate::reboots::{RESTART, ensure_reboots};
+use crate::volumes::Volumes;
 
 /// The file among the logs of a side that has its seconds without writes.
 const RESULT: &str = "seconds-without-writes";

@@ -4,7 +4,6 @@ pub mod bench;
 mod postgres;
 pub mod race;
 mod violations;
-mod volumes;
 mod weekly;
 mod writer;
 
@@ -21,9 +20,9 @@ use serde_json::Value;
 
 use crate::cluster::{Cluster, NODES, STATE, TIMEOUT};
 use crate::reboots::ensure_reboots;
+use crate::volumes::Volumes;
 use postgres::{Database, Role, ensure_operator_stayed};
 use violations::Violations;
-use volumes::Volumes;
 use weekly::WeeklyPlan;
 use writer::Writes;
 

@@ -9,10 +9,10 @@ use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, ResourceExt as _};
 use serde_json::json;
 
-use super::volumes::Volumes;
 use super::writer::{self, Writes};
 use crate::cluster::{Cluster, TIMEOUT};
 use crate::reboots::{COMPONENT, RESTART};
+use crate::volumes::Volumes;
 
 const OPERATOR_NAMESPACE: &str = "cnpg-system";
 

@@ -9,12 +9,12 @@ use kube::Api;
 use serde_json::json;
 
 use super::postgres::Database;
-use super::volumes::Volumes;
 use super::weekly::{backdate, need_reboots};
 use super::writer;
 use crate::cluster::{Cluster, NODES};
 use crate::reboots::{COMPONENT, RESTART, with_daemon_set};
 use crate::requests;
+use crate::volumes::Volumes;
 
 /// The PDB is corrected after this time.
 const BLOCKED_FOR: Duration = Duration::from_mins(3);

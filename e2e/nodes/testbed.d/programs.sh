@@ -8,7 +8,7 @@ readonly PACKAGES=(containerd runc containernetworking-plugins busybox nftables)
 # programs_dir: prints the directory of the programs. Its name depends on everything that changes them.
 programs_dir() {
     local recipe
-    recipe=$(cat "$SELF.d/programs.sh" "$E2E"/testbed.d/{apt,conda}.sh "$E2E/control-plane/go.mod" /etc/os-release | sha256sum)
+    recipe=$(cat "$SELF.d"/{programs.sh,image.sh,disks.go} "$E2E"/testbed.d/{apt,conda}.sh "$E2E/control-plane/go.mod" /etc/os-release | sha256sum)
     printf '%s\n' "$CACHE/nodes-${recipe:0:8}/bin"
 }
 
@@ -53,5 +53,7 @@ install_programs() {
     wrap_program "$dir" nft
     ln -s "$(dirname "$(find_program "$dir" host-local)")" "$dir/cni"
     busybox_image "$dir"
+    (cd "$dir" && umask 022 && install -D --target-directory etcd/bin "$etcd" && pack etcd 1 /bin)
+    CGO_ENABLED=0 go build -C "$SELF.d" -buildvcs=false -o "$dir/bin/disks" disks.go
     touch "$dir/bin/.complete"
 }

@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 
 use crate::cluster::{Cluster, NODES};
 
-/// The name under which `disks.go` registers.
-const DRIVER: &str = "disks.example.com";
+/// The name under which `testbed.d/disks.go` registers.
+pub const DRIVER: &str = "disks.example.com";
 /// How long a volume takes to detach.
 const DETACHING: Duration = Duration::from_secs(5);
 
@@ -57,7 +57,8 @@ async fn local_directory(cluster: &Cluster, node: &str) -> Result<Value> {
     Ok(json!({"local": {"path": path}, "nodeAffinity": {"required": {"nodeSelectorTerms": terms}}}))
 }
 
-async fn start_driver(cluster: &Cluster) -> Result<()> {
+/// Starts the driver of the attachable volumes.
+pub async fn start_driver(cluster: &Cluster) -> Result<()> {
     let driver = json!({
         "apiVersion": "storage.k8s.io/v1",
         "kind": "CSIDriver",
@@ -66,7 +67,7 @@ async fn start_driver(cluster: &Cluster) -> Result<()> {
     });
     cluster.apply(&driver).await?;
     for node in NODES {
-        cluster.launch("disks", &format!("$PACKAGES/databases/bin/disks {node}")).await?;
+        cluster.launch("disks", &format!("disks {node}")).await?;
     }
     tokio::spawn(run_attacher(Api::all(cluster.client.clone())));
     let registered = "kubectl wait csinodes --all --for='jsonpath={.spec.drivers[0].name}' --timeout=2m";
