@@ -33,9 +33,9 @@ writes() {
         | select(.verb | IN(\"get\", \"list\", \"watch\") | not) | select(.objectRef.resource | endswith(\"reviews\") | not) | $2" | sort --unique
 }
 
-# writes_only_pods ACCOUNT: whether the account has patched pods, and has tried no write to a workload, an HPA or a PDB.
+# writes_only_pods ACCOUNT [WRITES]: whether the account has patched pods, or has made these writes to pods, and has tried no write to a workload, an HPA or a PDB.
 writes_only_pods() {
-    is 'patch pods' writes "$1" 'select(.objectRef | .resource == "pods" or (.apiGroup | IN("apps", "autoscaling", "policy")))
+    is "${2:-patch pods}" writes "$1" 'select(.objectRef | .resource == "pods" or (.apiGroup | IN("apps", "autoscaling", "policy")))
         | "\(.verb) \([.objectRef | .resource, .subresource // empty] | join("/"))"'
 }
 

@@ -36,6 +36,10 @@ def unmovable: [
   | .staysBlocked = true
 ];
 
+# The same in namespaces that allow restarts, and a StatefulSet of three. Its pods share two nodes.
+def restartable: [unmovable[] | del(.staysBlocked)] + [app("members"; 3; [{minAvailable: "100%"}]) + {kind: "StatefulSet"}]
+  | map(.isRestarted = true);
+
 def group($name; $nodes; $workloads): . + {$name, atOnce: 1, termination: 2, newest: ($nodes - 1)}
   | .nodes = [range($nodes) | {name: "\($name)-n\(. + 1)", zone: "zone-1", cpus: 4}]
   | .order = [.nodes[].name]
@@ -46,6 +50,7 @@ def description($name):
   if $name == "alone" then group($name; 3; forty)
   elif $name == "helped" then group($name; 3; forty) | .workloads[range(0; 40; 2)].isInGit = true
   elif $name == "blocked" then group($name; 2; unmovable + [limit(2; blocking(0)), healthy])
+  elif $name == "restarted" then group($name; 2; restartable + [limit(2; blocking(0)), healthy])
   # The drains of the race must end, so that they have a time.
   elif $name == "race-wide" then group($name; 1; [slow + {strategy: {rollingUpdate: {maxSurge: "100%"}}}]) | .limit = 900
   else group($name; 1; [slow]) | .limit = 900 end;
@@ -62,7 +67,7 @@ def in_namespaces(objects): .workloads[] as $app | .workloads = [$app] | objects
   | if .metadata.namespace then .metadata.namespace = $app.namespace elif .spec.claimRef then .spec.claimRef.namespace = $app.namespace else . end;
 
 def team_workloads: in_namespaces(.workloads[0] as $app |
-  object("v1"; "Namespace"; $app.namespace),
+  object("v1"; "Namespace"; $app.namespace) * if $app.isRestarted then {metadata: {labels: {"drainplan.dev/allow-delete": "true"}}} else {} end,
   (select($app.hasClaim) | bound_volume("data"; "ReadWriteOnce"; {csi: {driver: "ebs.csi.aws.com", volumeHandle: .name}})),
   workload($app) * {spec: {strategy: $app.strategy, template: {spec: (
     if $app.on then only_nodes($app.on) else {} end
