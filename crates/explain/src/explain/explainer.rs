@@ -1,6 +1,6 @@
 //! Explains the pods and budgets of a cluster at one instant.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::{Arc, OnceLock};
@@ -46,6 +46,8 @@ pub struct Explainer<'a> {
     examined: RefCell<HashMap<BudgetKey, KnownDetails<'a>>>,
     /// The anomalies of the judgements that were reused.
     anomalies: RefCell<BTreeSet<Arc<Anomaly>>>,
+    /// The uids of the workloads for which [`Self::would_preempt`] is true.
+    pub(super) preempting: OnceCell<BTreeSet<Text>>,
 }
 
 /// What the controller needs to judge pods better next time.
@@ -81,6 +83,7 @@ impl<'a> Explainer<'a> {
             details: RefCell::default(),
             examined: RefCell::default(),
             anomalies: RefCell::default(),
+            preempting: OnceCell::new(),
         }
     }
 

@@ -5,6 +5,7 @@
 
 mod cache;
 mod clock;
+mod drains;
 mod explainer;
 mod facts;
 mod findings;
@@ -26,6 +27,7 @@ mod tests;
 
 pub use cache::{Cache, Revision};
 pub use clock::Clock;
+pub use drains::{awaits_eviction, has_only_held_pods, is_drained};
 pub use explainer::{Explainer, FollowUp};
 pub use facts::moves::{Need, Owners};
 pub use facts::refusals::{is_denied, reason_of_answer};

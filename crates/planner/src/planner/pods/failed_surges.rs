@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::api::{Message, NodeFate, Outlook, PodPolicy, RemedyKind};
 use crate::cluster::{Node, Pod};
-use crate::explain::{Owners, Wait};
+use crate::explain::{Owners, Wait, awaits_eviction};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
@@ -29,13 +29,15 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
     let is_awaited =
         |pod: &Pod| pods.find(&pod.uid).is_some_and(|it| it.awaits_surge() || it.awaits_restart());
     for pod in emptied.iter().flat_map(|node| cluster.pods_on(&node.name)) {
-        if pod.is_active() && !pod.stays() && pod.moving.is_none() && !is_awaited(pod) {
+        if awaits_eviction(pod) && pod.moving.is_none() && !is_awaited(pod) {
             room.reserve(pod);
         }
     }
     for judged in &mut pods.pods {
+        let would_preempt = |pod: &Pod| ctx.explainer.would_preempt(pod);
+        let returns = draft.policy.node_fate == NodeFate::Returns;
         if judged.awaits_restart()
-            && !room.take_place_of(&judged.pod, draft.policy.node_fate == NodeFate::Returns)
+            && (would_preempt(&judged.pod) || !room.take_place_of(&judged.pod, returns))
         {
             explain_lack_of_room(judged);
         }
@@ -45,7 +47,8 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
         ctx.wake(setback.and_then(|setback| setback.retry_at).unwrap_or_default());
         // A preflight has its own search for room.
         let mut lacks_room = || {
-            (!draft.is_preflight() && !room.take(&judged.pod)).then(|| messages::NO_ROOM_FOR_MOVE.to_owned())
+            let fits = draft.is_preflight() || (!would_preempt(&judged.pod) && room.take(&judged.pod));
+            (!fits).then(|| messages::NO_ROOM_FOR_MOVE.to_owned())
         };
         let why = setback.as_ref().map(messages::setback);
         let Some(why) = why.or_else(|| owners.refusal(cluster).or_else(&mut lacks_room).map(Message::from))

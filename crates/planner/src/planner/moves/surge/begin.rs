@@ -15,7 +15,7 @@ pub fn moves(
     scene: &Scene<'_, '_>,
     wanted: &[WantedMove<'_, '_>],
     ended: &[PodPatch],
-    room: &mut Room<'_>,
+    room: &mut Room<'_, '_>,
     report: &mut Report,
 ) -> Vec<PodPatch> {
     let mut by_deployment: BTreeMap<&Text, Vec<&WantedMove<'_, '_>>> = BTreeMap::new();

@@ -89,7 +89,7 @@ fn with_nodes<'a>(
         let wanted = wanted::on(scene, &nodes, &mut report);
         let (mut patches, endings) = end::moves(scene, &wanted.moves, &mut report);
         let open = OnceCell::new();
-        let mut room = Room::new(scene.cluster, &nodes, &wanted, &open);
+        let mut room = Room::new(scene.explainer, &nodes, &wanted, &open);
         let begun = begin::moves(scene, &wanted.moves, &patches, &mut room, &mut report);
         patches.extend(begun);
         deletions.extend(restarts::due(scene, &wanted.restarts, &mut room, &mut report));

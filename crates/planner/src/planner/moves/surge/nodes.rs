@@ -6,8 +6,8 @@ use std::sync::Arc;
 use jiff::SignedDuration;
 
 use super::scene::{LeavingNode, Scene, Stage};
-use crate::budget;
-use crate::cluster::{Claim, Cloud, Cluster, DrainSign, Node, Pod, REMOVAL_TAINTS, Text};
+use crate::cluster::{Claim, Cloud, Cluster, Node, Pod, REMOVAL_TAINTS, Text};
+use crate::explain::{awaits_eviction, has_only_held_pods, is_drained};
 use crate::planner::decision::helper::{Helper, Namespaces};
 
 /// How long a drain may take if nothing else is known.
@@ -49,7 +49,7 @@ pub fn with_pods<'a>(
 ) -> LeavingNode<'a> {
     let cluster = scene.cluster;
     let is_meant = |pod: &&Arc<Pod>| {
-        is_evicted(pod)
+        awaits_eviction(pod)
             && helper.namespaces.contains(cluster, &pod.namespace)
             && cluster.budgets_of(pod).next().is_some()
     };
@@ -68,29 +68,10 @@ pub fn with_pods<'a>(
     }
 }
 
-/// Whether a drain still has to evict a pod.
-pub fn is_evicted(pod: &Pod) -> bool {
-    pod.is_active() && !pod.stays()
-}
-
-/// Whether anybody empties a node.
-pub fn is_emptied(cluster: &Cluster, node: &Node) -> bool {
-    node.is_leaving() && stage(cluster, node).is_some()
-}
-
 /// Returns what shows that a cordoned or tainted node is being emptied.
 fn stage(cluster: &Cluster, node: &Node) -> Option<Stage> {
-    let is_held = |pod: &Arc<Pod>| {
-        let is_helped =
-            || cluster.deployment_of(pod).is_some_and(|of| cluster.extra_pods_of(&of.uid).next().is_some());
-        // A pod that tolerates the cordon may have come back.
-        !is_evicted(pod)
-            || pod.tolerates_cordon()
-            || !budget::verdict(cluster, pod).cause.evicts()
-            || is_helped()
-    };
-    if DrainSign::on(node).is_none_or(|sign| sign.means_drain()) || cluster.has_seen_eviction(&node.name) {
+    if is_drained(cluster, node) {
         return Some(Stage::Drained);
     }
-    cluster.pods_on(&node.name).all(is_held).then_some(Stage::Held)
+    has_only_held_pods(cluster, node).then_some(Stage::Held)
 }

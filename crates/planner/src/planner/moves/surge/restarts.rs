@@ -24,7 +24,7 @@ const MARK_LIMIT: SignedDuration = SignedDuration::from_mins(1);
 pub fn due(
     scene: &Scene<'_, '_>,
     wanted: &[WantedRestart<'_, '_>],
-    room: &mut Room<'_>,
+    room: &mut Room<'_, '_>,
     report: &mut Report,
 ) -> Vec<PodDeletion> {
     let mut turns = Turns::default();
