@@ -325,7 +325,7 @@
   message: >-
     PDB shop/db (minAvailable: 100%) can never allow an eviction. So the plan restarts these pods one at a time (allow:
     [Restart]), and the workload is short of one pod for about ‹3s›. This pod waits, because pod shop/db-0 is not
-    Ready‹ (starting)›.
+    Ready.
   remedy: >-
     nothing to change: the plan does this while it drains the node
   kind: Wait

@@ -283,14 +283,16 @@ async fn restarts_what_cannot_run_twice_and_starts_nothing_for_a_cordon(env: Cas
     let [b] = env.nodes(["b"], 1).await?;
     blocked(&env, "witness").await?;
     let [a] = env.nodes(["a"], 110).await?;
-    database(&env, &Template::new().sim("ready-after", "1s")).await?;
+    // kubectl tries every 5 s, and would miss a pod that is back under its name by then.
+    database(&env, &Template::new().sim("ready-after", "1s").sim("terminate-after", "8s")).await?;
     env.namespace.deployment("web", 1, &Template::new()).await?;
     env.namespace.all_ready("web", 1).await?;
     env.nodes(["spare"], 110).await?;
     let line = format!("unblock --dry-run --restart -n {}", env.name);
     answers(&env, &line, 3, &["stays blocked by PDB db", "allow-delete=true"]).await?;
     allow(&env, &env.name).await?;
-    answers(&env, &line, 0, &["restart of 3 pods under PDB db", "short of one pod"]).await?;
+    answers(&env, &line, 0, &["restart of 3 pods under PDB db", "short of one pod", "only by its name"])
+        .await?;
 
     let watched = Recorder::start(env.namespace.pods(), None).await?;
     let unblock = Unblock::start_with(&env, &["--restart"]).await?;

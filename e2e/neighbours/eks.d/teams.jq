@@ -36,9 +36,10 @@ def unmovable: [
   | .staysBlocked = true
 ];
 
-# The same in namespaces that allow restarts, and a StatefulSet of three. Its pods share two nodes.
+# The same in namespaces that allow restarts, and a StatefulSet of three. The pods stop slowly, because kubectl would miss one that is back
+# under its name within 5 s.
 def restartable: [unmovable[] | del(.staysBlocked)] + [app("members"; 3; [{minAvailable: "100%"}]) + {kind: "StatefulSet"}]
-  | map(.isRestarted = true);
+  | map(. + {isRestarted: true, stopsAfter: 8});
 
 def group($name; $nodes; $workloads): . + {$name, atOnce: 1, termination: 2, newest: ($nodes - 1)}
   | .nodes = [range($nodes) | {name: "\($name)-n\(. + 1)", zone: "zone-1", cpus: 4}]

@@ -13,6 +13,8 @@ use crate::planner::{HelpedRestart, HelpedWorkload, remedies};
 
 pub const FOOTER: &str = "No workload or PDB is changed. Press Ctrl-C when the drains have ended.";
 const DISCONNECTED: &str = "The API server does not answer. No move or restart begins or ends until it does, and the extra pods go on serving.";
+const SAME_NAME: &str = "kubectl drain knows a pod only by its name. If it still tries to evict a restarted pod of a StatefulSet, its node is \
+                         already empty: interrupt that drain, and run it again.";
 /// Longer names push their row to the right.
 const MAX_NAME: usize = 40;
 
@@ -135,7 +137,9 @@ fn of_nodes(nodes: &[String]) -> String {
 /// Lists what the command would move and what it cannot, on any selected node.
 pub fn preview(nodes: &[String], workloads: &[HelpedWorkload], layout: &Layout) -> String {
     let helped = workloads.iter().filter(|workload| workload.obstacle.is_none()).count();
-    let restarts = workloads.iter().any(|workload| workload.obstacle.is_none() && workload.restart.is_some());
+    let mut restarted =
+        workloads.iter().filter(|workload| workload.obstacle.is_none() && workload.restart.is_some());
+    let restarts = restarted.clone().next().is_some();
     let help = if restarts { "A move or a restart can free" } else { "A replacement can start first for" };
     let verdict = match workloads.len() {
         0 => "No PDB needs help with its pods as they are now.".to_owned(),
@@ -146,6 +150,9 @@ pub fn preview(nodes: &[String], workloads: &[HelpedWorkload], layout: &Layout) 
     if !workloads.is_empty() {
         lines.push(String::new());
         lines.extend(table(workloads.iter().map(Row::before).collect(), layout).concat());
+    }
+    if restarted.any(|workload| *workload.kind == *"StatefulSet") {
+        lines.extend(prose(SAME_NAME, layout));
     }
     if helped < workloads.len() {
         let pen = Pen { layout, wording: layout.wording() };

@@ -43,12 +43,15 @@ pub fn of_workload(reason: &str, workload: &ObjectName, what: &str, remedy: &str
 
 /// Says what the restart of a workload costs, if `unblock` restarts it.
 pub fn of_restart(helped: &HelpedWorkload) -> Option<PoolProblem> {
-    const WHAT: &str = "would be restarted by unblock, one pod at a time";
+    // `kubectl drain` cannot, and the providers do not say how they drain.
+    let if_noticed = ", assuming that the provider tells each new pod from the old one of the same name";
+    let if_noticed = if *helped.kind == *"StatefulSet" { if_noticed } else { "" };
+    let what = format!("would be restarted by unblock, one pod at a time{if_noticed}");
     let cost = &helped.restart.as_ref().filter(|_| helped.obstacle.is_none())?.cost;
     let workload = ObjectName::new(&helped.kind, Some(&helped.namespace), &helped.name);
     let remedy = Remedy::other("to decide that itself, the team can write maxUnavailable: 1 into its PDB");
-    let message = Message::from(format!("{workload} {WHAT}; {cost}")).with(remedy);
-    let shared = Shared { what: WHAT.to_owned(), entry: format!("{workload} ({cost})"), is_pause: false };
+    let message = Message::from(format!("{workload} {what}; {cost}")).with(remedy);
+    let shared = Shared { what, entry: format!("{workload} ({cost})"), is_pause: false };
     let problem = PoolProblem::new(workload, Problem::warning(ImpactKind::PodsRestarted, message));
     Some(PoolProblem { shared: Some(shared), ..problem })
 }
