@@ -6,6 +6,10 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
+use futures::FutureExt as _;
+use futures::future::join_all;
+use harness::{Recorder, owned_by};
+use k8s_openapi::api::core::v1::Pod;
 use serde_json::json;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -73,10 +77,10 @@ impl fmt::Display for Writes {
 }
 
 /// Writes keys and counts the members for as long as `work` takes. No request is repeated.
-pub async fn during<T>(work: impl Future<Output = Result<T>>) -> Result<(T, Writes)> {
+pub async fn during<T>(pods: &Recorder<Pod>, work: impl Future<Output = Result<T>>) -> Result<(T, Writes)> {
     let mut ticks = tokio::time::interval(INTERVAL);
     let reachable = async {
-        while members().await < MEMBERS.len() || put(0).await.is_none() {
+        while members(pods).await < MEMBERS.len() || put(0).await.is_none() {
             ticks.tick().await;
         }
     };
@@ -89,7 +93,7 @@ pub async fn during<T>(work: impl Future<Output = Result<T>>) -> Result<(T, Writ
             result = &mut work => break result?,
             _ = ticks.tick() => {
                 puts.spawn(put(puts.len() + 1));
-                counts.spawn(members());
+                counts.spawn(members(pods));
             }
         }
     };
@@ -127,8 +131,12 @@ async fn keys() -> Result<BTreeSet<String>> {
     Ok(listed.iter().filter_map(|entry| Some(entry["key"].as_str()?.to_owned())).collect())
 }
 
-/// Returns how many members answer now.
-async fn members() -> usize {
-    let answers = MEMBERS.map(|address| get(format!("{address}:2379"), "/livez"));
-    futures::future::join_all(answers).await.into_iter().flatten().count()
+/// Returns how many members answer now. It asks the pods themselves, because a Service learns of a new pod a moment later.
+fn members(pods: &Recorder<Pod>) -> impl Future<Output = usize> + use<> {
+    let addresses: Vec<String> = pods.with(|record| {
+        let members = record.now.values().filter(|pod| owned_by(pod, "etcd"));
+        members.filter_map(|pod| pod.status.as_ref()?.pod_ip.clone()).collect()
+    });
+    let answers = addresses.into_iter().map(|address| get(format!("{address}:2379"), "/livez"));
+    join_all(answers).map(|answers| answers.into_iter().flatten().count())
 }

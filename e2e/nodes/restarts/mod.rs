@@ -11,7 +11,7 @@ use drainplan::api::{DrainPlanStatus, PlanPhase};
 use harness::ensure_always_ready;
 use serde_json::json;
 
-use crate::cluster::{Cluster, NODES, STATE, TIMEOUT};
+use crate::cluster::{Cluster, NODES, STATE, TIMEOUT, over};
 use crate::jobs::{self, KUBELET_RESTART, UPGRADE, VERSION, ensure_upgraded};
 
 const TENANTS: &str = "e2e/nodes/restarts/tenants.yaml";
@@ -37,7 +37,8 @@ pub async fn upgrade_by_restarts(cluster: &Cluster) -> Result<()> {
     cluster.install(COMPONENTS).await?;
     settle_tenants(cluster).await?;
     let pods = json!({"surge": "WhenBlocked", "rules": [{"allow": ["Restart"]}]});
-    let spec = json!({"nodes": {"names": [node_of_queue(cluster).await?]}, "pods": pods});
+    let mut spec = over(&[&node_of_queue(cluster).await?]);
+    spec["pods"] = pods.clone();
     let file = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "refused"}, "spec": spec});
     names_the_refusal(cluster, &format!("forecast -f - <<<'{file}'")).await?;
     let refused = async {
@@ -111,7 +112,7 @@ async fn node_of_queue(cluster: &Cluster) -> Result<String> {
 
 /// Fails unless a preview names the label that `mail` lacks, and exits with 3.
 async fn names_the_refusal(cluster: &Cluster, command: &str) -> Result<()> {
-    let printed = cluster.sh(&format!("kubectl drainplan {command} || echo \"exit code $?\"")).await?;
+    let printed = cluster.sh(&format!("kubectl drainplan {command} 2>&1 || echo \"exit code $?\"")).await?;
     let names_all = ["mail/queue", "drainplan.dev/allow-delete=true", "exit code 3"];
     ensure!(names_all.iter().all(|text| printed.contains(text)), "{command} prints {printed}");
     Ok(())
@@ -132,10 +133,10 @@ async fn by_plan(cluster: &Cluster, lines: &str) -> Result<()> {
     jobs::apply(cluster, UPGRADE, &edits).await?.ends(PlanPhase::Completed, LIMIT).await.map(drop)
 }
 
-/// Upgrades a node as a script does.
+/// Upgrades a node as a script does. It repeats the drain as the manual says, because kubectl can mistake a new pod for the old one.
 async fn by_kubectl(cluster: &Cluster, node: &str) -> Result<()> {
     let script = format!(
-        "kubectl drain {node} --timeout=5m
+        "until kubectl drain {node} --timeout=20s; do ((SECONDS < 300)); done
         testbed exec {node} apt-get install kubelet={VERSION}
         testbed restart-kubelet {node}
         kubectl wait node/{node} --for=jsonpath={{.status.nodeInfo.kubeletVersion}}=v{VERSION} --timeout=2m
@@ -156,7 +157,7 @@ async fn measure(cluster: &Cluster, upgrade: impl Future<Output = Result<()>>) -
         let seconds = began.elapsed().as_secs_f64();
         all_are_ready(cluster).await.map(|()| seconds)
     };
-    let (seconds, writes) = Box::pin(etcd::during(timed)).await?;
+    let (seconds, writes) = Box::pin(etcd::during(&pods, timed)).await?;
     println!("  the upgrade took {seconds:.0} s; etcd had {writes}");
     std::fs::write(format!("{STATE}/logs/{RESULT}"), seconds.to_string())?;
     ensure!(writes.fewest_members >= 2 && writes.lost == 0, "etcd had {writes}");
