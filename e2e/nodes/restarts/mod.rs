@@ -8,7 +8,8 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase};
-use harness::ensure_always_ready;
+use harness::{Check, Record, ensure_always_ready, node_of};
+use k8s_openapi::api::core::v1::Pod;
 use serde_json::json;
 
 use crate::cluster::{Cluster, NODES, STATE, TIMEOUT, over};
@@ -62,14 +63,19 @@ pub async fn upgrade_beside_unblock(cluster: &Cluster) -> Result<()> {
     cluster.launch("unblock", "kubectl-drainplan unblock --restart --yes").await?;
     let node = node_of_queue(cluster).await?;
     let upgrade = async {
-        let others = format!("--namespace shop --field-selector spec.nodeName={node}");
-        // The drain goes on until all other pods have left.
-        let refused = format!(
-            "kubectl drain {node} --timeout=4m >/dev/null 2>&1 & drain=$!
-            kubectl wait pods {others} --for=delete --timeout=4m
-            kill $drain"
-        );
-        keeps_the_queue(cluster, async { cluster.sh(&refused).await.map(drop) }).await?;
+        let pods = cluster.record_pods("shop").await?;
+        let others_leave =
+            |record: &Record<Pod>| match record.now.iter().find(|(_, pod)| node_of(pod) == node) {
+                Some((name, _)) => Check::NotYet(name.clone()),
+                None => Check::Found(()),
+            };
+        let refused = async {
+            let drain =
+                cluster.sh(&format!("kubectl drain {node} &>>{STATE}/logs/drain.log & echo $!")).await?;
+            pods.until("all other pods have left", TIMEOUT, others_leave).await?;
+            cluster.sh(&format!("kill {drain}")).await.map(drop)
+        };
+        keeps_the_queue(cluster, refused).await?;
         cluster.sh(CONSENT).await?;
         by_kubectl(cluster, &node).await?;
         for other in NODES.into_iter().filter(|other| *other != node) {
