@@ -13,6 +13,7 @@ use tokio::time::Instant;
 
 use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, StallReason, WarningReason};
 use crate::cluster::Cluster;
+use crate::explain::allows_deletions;
 use crate::forecast::{Assumptions, Question, Watch, watch_compared_course};
 use crate::memory::ExpectedCourse;
 use crate::planner::Settings;
@@ -166,9 +167,12 @@ impl Forecaster {
     }
 }
 
-/// Returns a number that changes when a budget is edited, created or deleted.
+/// Returns a number that changes when a budget is edited, created or deleted, or when its namespace allows to pass it.
 fn digest_of_budgets(cluster: &Cluster) -> i64 {
-    cluster.budgets().fold(0, |sum, budget| sum.wrapping_add(budget.generation).wrapping_add(1 << 32))
+    cluster.budgets().fold(0, |sum, budget| {
+        let is_passed = i64::from(allows_deletions(cluster, &budget.namespace));
+        sum.wrapping_add(budget.generation).wrapping_add(is_passed).wrapping_add(1 << 32)
+    })
 }
 
 /// Whether the plan has started, or waits for its window.
