@@ -1,18 +1,20 @@
 //! Help for the drains of others: `kubectl drainplan unblock`, and the controller with `--unblock-namespaces`.
 
-use std::process::{Child, Command};
+use std::process::{Child, Command, Output};
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use drainplan::api::{PlanPhase, names};
 use harness::{
-    CaseEnv, Recorder, Template, command, ensure_always_ready, in_effect, in_repository, is_ready, node_of,
-    uid,
+    CaseEnv, FaultyProxy, Recorder, Template, command, ensure_always_ready, in_effect, in_repository,
+    is_ready, node_of, uid,
 };
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::events::v1::Event;
 use kube::api::{DeleteParams, Patch, PatchParams};
 use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt as _, BufReader};
+use tokio::time::timeout;
 
 use super::case::{Case, own, shared, slow};
 use super::deletions::{allow, database};
@@ -32,6 +34,7 @@ pub fn cases() -> Vec<Case> {
         own!(562, leaves_serving_pods_when_it_is_killed),
         own!(563, the_controller_helps_in_the_selected_namespaces),
         own!(565, restarts_what_cannot_run_twice_and_starts_nothing_for_a_cordon),
+        own!(566, says_when_it_loses_the_server_and_which_pods_it_leaves),
         slow!(564, the_chart_limits_the_controller_to_the_selected_namespaces),
     ]
 }
@@ -67,7 +70,14 @@ impl Unblock {
         self.end_by(&["INT"]).await
     }
 
-    async fn end_by(mut self, signals: &[&str]) -> Result<String> {
+    async fn end_by(self, signals: &[&str]) -> Result<String> {
+        let output = self.signal(signals).await?;
+        ensure!(output.status.success(), "{}: {}", output.status, text(&output));
+        Ok(text(&output))
+    }
+
+    /// Sends signals, and waits for the end of the command.
+    async fn signal(mut self, signals: &[&str]) -> Result<Output> {
         let child = self.0.take().context("no process")?;
         for signal in signals {
             ensure!(
@@ -77,9 +87,7 @@ impl Unblock {
                     .success()
             );
         }
-        let output = ended(child).await?;
-        ensure!(output.status.success(), "{}: {}", output.status, text(&output));
-        Ok(text(&output))
+        ended(child).await
     }
 }
 
@@ -194,7 +202,7 @@ async fn hands_pods_back_when_a_move_has_lost_its_purpose(env: CaseEnv) -> Resul
 
     let first = moves(&env, "interrupted").await?;
     let printed = unblock.interrupt().await?;
-    ensure!(printed.contains("Started 5 replacements first, and handed 1 pod back"), "{printed}");
+    ensure!(printed.contains("Started 5 replacements first and handed 1 pod back"), "{printed}");
     ensure!(settled(&env, "interrupted", 1).await?.iter().map(uid).eq([uid(&first)]));
     ["rolled", "uncordoned", "interrupted"]
         .into_iter()
@@ -314,6 +322,50 @@ async fn restarts_what_cannot_run_twice_and_starts_nothing_for_a_cordon(env: Cas
     ensure!(events.lines().count() == 3, "the PDB has these Events: {events}");
     ensure_always_ready(&watched, "db", 2)?;
     ensure_only_pods_are_written(&env)
+}
+
+/// `unblock` says that the API server is gone, and shows its rows again when the server is back. A second Ctrl-C names the pod that it leaves.
+async fn says_when_it_loses_the_server_and_which_pods_it_leaves(env: CaseEnv) -> Result<()> {
+    const OPEN: &str = "the PDB now allows an eviction";
+    const LOST: &str = "The API server does not answer";
+    let [a] = env.nodes(["a"], 110).await?;
+    blocked(&env, "cart").await?;
+    env.nodes(["spare"], 110).await?;
+    let testbed = &env.installation.testbed;
+    let (server, kubeconfig) = (testbed.server()?, testbed.dir().join(env.named("kubeconfig")));
+    let proxy = FaultyProxy::to(server).await?;
+    let original = std::fs::read_to_string(testbed.kubeconfig())?;
+    std::fs::write(&kubeconfig, original.replace(&server.to_string(), &proxy.address().to_string()))?;
+    let mut child = start(&kubeconfig, "alice", &["unblock", "--yes", "-n", &env.name])?;
+    let stdout = tokio::process::ChildStdout::from_std(child.stdout.take().context("no output")?)?;
+    let unblock = Unblock(Some(child));
+    let mut lines = BufReader::new(stdout).lines();
+    let mut prints = async |text: &str| {
+        while let Some(line) = timeout(TIMEOUT, lines.next_line()).await.context(text.to_owned())?? {
+            if line.contains(text) {
+                return Ok(());
+            }
+        }
+        bail!("the command has ended without {text:?}")
+    };
+
+    env.set_cordon(&a, true).await?;
+    let pod = moves(&env, "cart").await?.name_any();
+    open_gates(&env, "cart", 2).await?;
+    prints(OPEN).await?;
+    proxy.hang();
+    proxy.reset();
+    prints(LOST).await?;
+    proxy.heal();
+    proxy.reset();
+    prints(OPEN).await?;
+
+    proxy.hang();
+    proxy.reset();
+    prints(LOST).await?;
+    let said = text(&unblock.signal(&["INT", "TERM"]).await?);
+    ensure!(said.contains(&format!("not handed back: {}/{pod}", env.name)), "{said}");
+    Ok(())
 }
 
 /// With a selector in `unblockNamespaces`, the API server lets the controller move only the pods of these namespaces, unless plans need

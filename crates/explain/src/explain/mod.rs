@@ -31,7 +31,7 @@ pub use drains::{awaits_eviction, has_only_held_pods, is_drained};
 pub use explainer::{Explainer, FollowUp};
 pub use facts::moves::{Need, Owners};
 pub use facts::refusals::{is_denied, reason_of_answer};
-pub use facts::restarts::{Quorum, Restart, allows_deletions, cost as restart_cost};
+pub use facts::restarts::{Quorum, Restart, allows_deletions, cost as restart_cost, deletion_consent};
 pub use facts::storage::{is_local_storage, may_be_storage};
 pub use findings::BudgetProblem;
 pub use judgement::{Judgement, Thresholds, Treatment, Wait};

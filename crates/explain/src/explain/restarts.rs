@@ -65,9 +65,13 @@ impl Explainer<'_> {
             return Some("no controller would create the pod again".to_owned());
         };
         if let Some(loss) = self.refused_losses(pod, policy).pop() {
-            return Some(match loss {
+            return Some(match &loss {
                 PodLoss::Protected(annotation) => format!("the pod is protected by {annotation}"),
-                loss => format!("the pod would lose the data in {}", list(&loss.details())),
+                PodLoss::EmptyDir(_) => format!(
+                    "the pod would lose the emptyDir data in {}, which allow: [EmptyDir] or --delete-emptydir-data gives up",
+                    list(&loss.details())
+                ),
+                _ => format!("the pod would lose the data in {}", list(&loss.details())),
             });
         }
         if self.treatment(pod, policy) != Treatment::Evict {
@@ -135,6 +139,12 @@ impl Explainer<'_> {
         cluster.budgets_of(pod).map(quorum).collect()
     }
 
+    /// Returns the quorums of a pod that is deleted at the deadline of a run. A pod that is not Ready is part of none.
+    #[must_use]
+    pub fn quorums_at_deadline(&self, pod: &Pod, run_began: Option<Timestamp>) -> Vec<Quorum> {
+        if pod.ready { self.quorums(pod, run_began) } else { Vec::new() }
+    }
+
     /// Returns how many pods a PDB has when all is well. Kubernetes forgets a workload whose last pod is gone, and this number does not.
     fn expected_pods(&self, budget: &Pdb) -> usize {
         let cluster = self.cluster();
@@ -169,11 +179,14 @@ impl Explainer<'_> {
                 others.iter().filter(|other| other.is_active() && !quorum.is_available(other, clock));
             let unavailable = unavailable.min_by_key(|other| other.ready || self.is_starting(other));
             let (why, will_pass) = match (unavailable, leaving) {
-                (Some(other), _) if other.ready => {
-                    (format!("pod {} has not been Ready for minReadySeconds", other.name), true)
-                }
+                (Some(other), _) if other.ready => (
+                    format!("pod {}/{} has not been Ready for minReadySeconds", other.namespace, other.name),
+                    true,
+                ),
                 (Some(other), _) => (self.not_ready(other), self.is_starting(other)),
-                (None, Some(other)) => (format!("pod {} is being replaced", other.name), true),
+                (None, Some(other)) => {
+                    (format!("pod {}/{} is being replaced", other.namespace, other.name), true)
+                }
                 (None, None) => {
                     let details = self.examined(budget);
                     let will_be_created = details.owners.iter().all(|owner| owner.failure.is_none());

@@ -167,7 +167,9 @@ pub fn consequences(restarts: bool, layout: &Layout) -> String {
     let moves = "Until Ctrl-C, replacements start first on each selected node that is being emptied, also for workloads that block \
                  later. Where no eviction can succeed, the ReplicaSet then deletes the old pod.";
     let others = " Pods that cannot run twice are deleted one at a time, in each namespace that allows it.";
-    text_of(&prose(&[moves, if restarts { others } else { "" }].concat(), layout))
+    let when =
+        " A cordoned node counts as soon as it has no pod that could be evicted, even if nobody drains it.";
+    text_of(&prose(&[moves, if restarts { others } else { "" }, when].concat(), layout))
 }
 
 /// Returns the live view while nothing is known about the workloads.

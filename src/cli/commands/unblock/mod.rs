@@ -9,7 +9,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde::Serialize;
 
 use crate::api::PlanDuration;
-use crate::api::words::count;
+use crate::api::words::{count, list};
 use crate::cli::args::Global;
 use crate::cli::args::unblock::Unblock;
 use crate::cli::read::live::USER_AGENT;
@@ -98,7 +98,7 @@ pub async fn run(global: &Global, arguments: &Unblock) -> anyhow::Result<Outcome
             (done.handed_back > 0)
                 .then(|| format!("handed {} back at the end", count(done.handed_back, "pod"))),
         );
-        parts.join(", and ") + ".\n"
+        list(&parts) + ".\n"
     })
 }
 

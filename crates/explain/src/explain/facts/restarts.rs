@@ -2,8 +2,8 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::names;
 use crate::api::words::span;
+use crate::api::{Command, names};
 use crate::cluster::{Cluster, Pod, PreStop, Selector, Startup, Text};
 use crate::explain::clock::Clock;
 use crate::scheduler::is_tied_to;
@@ -71,6 +71,18 @@ impl Restart {
 pub fn allows_deletions(cluster: &Cluster, namespace: &str) -> bool {
     let labels = cluster.namespace(namespace).map(|namespace| &namespace.labels);
     labels.and_then(|labels| labels.get(names::ALLOW_DELETE)).is_some_and(|value| &**value == "true")
+}
+
+/// Returns the command that gives a namespace that label.
+#[must_use]
+pub fn deletion_consent(namespace: &str) -> Command {
+    Command::kubectl([
+        "label",
+        "namespace",
+        namespace,
+        &format!("{}=true", names::ALLOW_DELETE),
+        "--overwrite",
+    ])
 }
 
 /// Says for how long the workload of a pod lacks that pod.

@@ -4,7 +4,7 @@ use super::case::Case;
 use super::surge;
 use crate::api::{Outlook, Reason, Remedy, compose, names};
 use crate::explain::facts::moves::Need;
-use crate::explain::facts::restarts::{AwaitedSibling, Restart};
+use crate::explain::facts::restarts::{AwaitedSibling, Restart, deletion_consent};
 use crate::explain::judgement::Explanation;
 use crate::memory::Permission;
 
@@ -67,5 +67,13 @@ pub fn with_offer(case: &Case<'_, '_>, reason: Reason, found: Explanation) -> Ex
             format!("A rule with allow: [Restart], and {label}, would restart it; then {cost}.")
         }
     };
-    Explanation { message: compose!("{} {sentence}", found.message), ..found }
+    let remedy = if obstacle.is_none() && *is_allowed {
+        Remedy::run(
+            "correct the PDB, or allow the restart if its team agrees",
+            deletion_consent(&case.pod.namespace),
+        )
+    } else {
+        found.remedy
+    };
+    Explanation { message: compose!("{} {sentence}", found.message), remedy, ..found }
 }

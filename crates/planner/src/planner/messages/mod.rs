@@ -480,6 +480,11 @@ pub fn deleted_at_deadline(message: &Message) -> Message {
     )
 }
 
+/// Adds to the message of a waiting pod why it is not deleted yet, although its deadline has passed.
+pub fn deletion_waits(message: &Message, why: &str) -> Message {
+    compose!("{} Its deletion (spec.onNodeTimeout: DeletePods) waits for its turn, because {why}.", message)
+}
+
 /// Adds to the message of a waiting pod that it will not be deleted.
 pub fn not_deleted_at_deadline(message: &Message, namespace: &str) -> Message {
     compose!(

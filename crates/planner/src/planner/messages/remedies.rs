@@ -7,6 +7,7 @@ use crate::api::{
     Command, DrainPlan, JobStatus, Problem, Reason, Remedy, RemedyKind, StopEnd, StoppingNode, names,
 };
 use crate::cluster::{GitManager, Pod};
+use crate::explain::deletion_consent;
 use crate::planner::decision::helper::{HelpedRestart, HelpedWorkload};
 
 // --- commands that only read ---
@@ -349,11 +350,7 @@ pub fn for_pod(remedy: Remedy, reason: Reason, namespace: &str, budgets: &[impl 
 
 #[must_use]
 pub fn allow_deletions(namespace: &str) -> Remedy {
-    let label = format!("{}=true", names::ALLOW_DELETE);
-    Remedy::run(
-        "to allow the deletion",
-        Command::kubectl(["label", "namespace", namespace, &label, "--overwrite"]),
-    )
+    Remedy::run("to allow the deletion", deletion_consent(namespace))
 }
 
 /// Offers the restart of a workload that stays blocked only for lack of consent.

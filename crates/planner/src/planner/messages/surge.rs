@@ -58,9 +58,10 @@ pub fn restart_lacks_room(message: &Message) -> Message {
 }
 
 /// A pod is deleted, because nothing else frees it.
-pub fn restarted(pod: &str, node: &str, budgets: &str, cost: &str) -> String {
+pub fn restarted(plan: Option<&str>, pod: &str, node: &str, budgets: &str, cost: &str) -> String {
+    let by = plan.map_or_else(|| "kubectl drainplan unblock".to_owned(), |name| format!("plan {name}"));
     format!(
-        "pod {pod} was restarted, because it has to leave node {node} and PDB {budgets} never allows an eviction; {cost}"
+        "pod {pod} was restarted by {by}, because it has to leave node {node} and PDB {budgets} never allows an eviction; {cost}"
     )
 }
 

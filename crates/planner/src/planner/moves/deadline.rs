@@ -59,8 +59,7 @@ fn deletion(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text, judged: &Judg
         node: node.clone(),
         plan: Some(draft.uid().to_owned()),
         owner: None,
-        // A pod that is not Ready is part of no quorum.
-        quorums: if pod.ready { ctx.explainer.quorums(pod, draft.state.started_at) } else { Vec::new() },
+        quorums: ctx.explainer.quorums_at_deadline(pod, draft.state.started_at),
         is_restart: false,
         events: overridden_budgets(draft, ctx, node, pod, judged.judgement.verdict.code),
     }

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 
 use super::controller_pod::is_own;
 use crate::api::{OnNodeTimeout, Outlook, Reason, after};
-use crate::cluster::{Node, Text};
+use crate::cluster::{Node, Pod, Text};
 use crate::explain::{Treatment, allows_deletions};
 use crate::memory::{Permission, Right};
 use crate::planner::context::Context;
@@ -36,7 +36,13 @@ pub fn explain(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut
     if !deletes(draft) {
         return;
     }
-    let has_started = draft.written.nodes.get(&node.name).is_some_and(NodeState::is_in_progress);
+    let state = draft.written.nodes.get(&node.name);
+    let has_started = state.is_some_and(NodeState::is_in_progress);
+    let is_overdue = state.is_some_and(|state| state.deleting_since.is_some());
+    let awaited_sibling = |pod: &Pod| {
+        let quorums = ctx.explainer.quorums_at_deadline(pod, draft.state.started_at);
+        ctx.explainer.awaited_sibling(pod, &quorums)
+    };
     for judged in &mut pods.pods {
         if judged.pod.terminating() || judged.judgement.treatment != Treatment::Evict {
             continue;
@@ -57,7 +63,10 @@ pub fn explain(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut
         let Some(mut wait) = held else { continue };
         if is_deleted && wait.reason != Reason::Forbidden {
             wait.outlook = Outlook::MayClear;
-            wait.message = messages::deleted_at_deadline(&wait.message);
+            wait.message = match is_overdue.then(|| awaited_sibling(&judged.pod)).flatten() {
+                Some(sibling) => messages::deletion_waits(&wait.message, &sibling.why),
+                None => messages::deleted_at_deadline(&wait.message),
+            };
             judged.is_deleted_at_deadline = true;
         } else if !allows_deletions(ctx.cluster, &namespace) {
             wait.message = messages::not_deleted_at_deadline(&wait.message, &namespace);

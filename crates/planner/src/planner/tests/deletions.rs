@@ -156,6 +156,8 @@ fn the_next_pod_of_a_budget_is_deleted_when_the_first_one_is_available_again() {
     let now = world.now;
     world.change_pod("db-0-again", |pod| (pod.ready, pod.created) = (false, Some(now)));
     assert_eq!(world.next_moves(), NOTHING);
+    let message = &world.node_status("p", "b").waiting[0].message;
+    assert!(message.contains("waits for its turn, because pod shop/db-0-again is not Ready"), "{message}");
     world.change_pod("db-0-again", |pod| pod.ready = true);
     assert_eq!(world.next_moves(), ["deleted db-1"]);
 }

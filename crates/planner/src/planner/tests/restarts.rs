@@ -6,7 +6,8 @@ use super::unwanted_moves::protect;
 use super::*;
 use crate::api::Outlook;
 use crate::cluster::{Namespace, NodeTerm, Placement, RestartPolicy, Running};
-use crate::planner::Subject;
+use crate::explain::{Clock, Explainer};
+use crate::planner::{Subject, preview_moves};
 
 impl World {
     /// Lets the namespace and the component allow deletions.
@@ -106,6 +107,18 @@ fn the_tenant_reads_of_the_restart_on_its_pod_and_its_budget() {
         events.iter().all(|it| it.reason == "PodRestarted" && it.note.contains("the workload is down")),
         "{events:?}"
     );
+    assert!(events[0].note.contains("was restarted by plan p"), "{events:?}");
+}
+
+#[test]
+fn a_preview_names_the_broken_sibling_that_would_hold_a_restart() {
+    let mut world = database(&["a", "b", "spare"]);
+    world.helper().restarts = true;
+    world.change_pod("db-1", crash);
+    let (clock, helper) = (Clock::new(world.now), world.helper().clone());
+    let explainer = Explainer::new(&world.cluster, &world.memory, &clock, &world.settings.thresholds);
+    let preview = preview_moves(&explainer, &helper, world.cluster.nodes().map(AsRef::as_ref));
+    assert!(preview[0].obstacle.as_ref().unwrap().contains("pod shop/db-1 is not Ready"), "{preview:?}");
 }
 
 #[test]
@@ -113,7 +126,7 @@ fn a_restart_needs_consent_twice_and_the_permission() {
     let lacks: [(Change<World>, &str); 3] = [
         (
             |world| world.allow_deletions("false"),
-            "Its restart needs the label drainplan.dev/allow-delete=true on namespace shop",
+            "if its team agrees: kubectl label namespace shop drainplan.dev/allow-delete=true",
         ),
         (
             |world| {

@@ -9,7 +9,7 @@ use super::scene::{Report, Scene, WantedRestart};
 use crate::api::words::list;
 use crate::api::{EventReason, NodeFate, after};
 use crate::budget;
-use crate::cluster::{BudgetKey, Pod};
+use crate::cluster::{BudgetKey, Claim, Pod};
 use crate::explain::Quorum;
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::decision::helper::HelperMode;
@@ -58,8 +58,9 @@ fn restart(
 ) -> PodDeletion {
     let budgets: Vec<&str> = quorums.iter().map(|quorum| &*quorum.budget).collect();
     let namespace = pod.namespace.to_string();
+    let plan = Claim::on(on.node).filter(|_| on.plan.is_some()).map(|claim| claim.plan);
     let note =
-        messages::restarted(&format!("{namespace}/{}", pod.name), &on.node.name, &list(&budgets), cost);
+        messages::restarted(plan, &format!("{namespace}/{}", pod.name), &on.node.name, &list(&budgets), cost);
     let of_budgets =
         budgets.iter().map(|name| Subject::Budget { namespace: namespace.clone(), name: (*name).to_owned() });
     let of_pod = Subject::Pod { namespace: namespace.clone(), name: pod.name.to_string() };

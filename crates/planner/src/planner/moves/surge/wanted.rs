@@ -133,6 +133,11 @@ fn restart(scene: &Scene<'_, '_>, on: &LeavingNode<'_>, pod: &Pod, need: Need) -
     if on.stage == Stage::Drifted {
         restart.obstacle.get_or_insert_with(|| messages::NO_DELETION_IN_SERVICE.to_owned());
     }
+    // During a drain the pod waits for such a sibling, and its row says so.
+    if on.stage == Stage::Previewed && restart.obstacle.is_none() && pod.ready {
+        let awaited = scene.explainer.awaited_sibling(pod, &scene.explainer.quorums(pod, None));
+        restart.obstacle = awaited.filter(|sibling| !sibling.will_pass).map(|sibling| sibling.why);
+    }
     Some(restart)
 }
 
