@@ -238,7 +238,7 @@ impl Unblocker {
         let before = self.left(mode).count();
         let mut refusal = None;
         let work = async {
-            while self.left(mode).next().is_some() || self.reconciler.memory().attempts.any_unseen() {
+            while self.left(mode).next().is_some() || self.reconciler.has_traces_of_help() {
                 match self.next().await? {
                     News::Patched(_, Err(failure)) if !failure.has_changed() => {
                         refusal = Some(failure.message);

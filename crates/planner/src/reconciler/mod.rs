@@ -133,6 +133,17 @@ impl Reconciler {
         }
     }
 
+    /// Whether a patch of the helper is on its way, or a pod of its namespaces has a deletion cost or the mark of a restart. A ReplicaSet
+    /// may delete another pod than the expected one, so a helper that ends waits for these too.
+    #[must_use]
+    pub fn has_traces_of_help(&self) -> bool {
+        let Some(helper) = &self.settings.helper else { return false };
+        let mut marked = self.cluster.pods_deleted_first().chain(self.cluster.marked_pods());
+        self.memory.attempts.any_unseen()
+            || marked
+                .any(|pod| !pod.terminating() && helper.namespaces.contains(&self.cluster, &pod.namespace))
+    }
+
     /// Changes what the helper of this process does.
     pub fn set_helper_mode(&mut self, mode: HelperMode, now: Now) {
         self.settings.helper.iter_mut().for_each(|helper| helper.mode = mode);
