@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use super::controller_pod::is_own;
 use crate::api::{OnNodeTimeout, Outlook, Reason, after};
 use crate::cluster::{Node, Pod, Text};
-use crate::explain::{Treatment, allows_deletions};
+use crate::explain::{Treatment, Wait, allows_deletions};
 use crate::memory::{Permission, Right};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
@@ -59,8 +59,9 @@ pub fn explain(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut
             }
             continue;
         }
-        let held = judged.judgement.wait.clone().filter(|wait| wait.outlook != Outlook::WillClear);
-        let Some(mut wait) = held else { continue };
+        let is_held =
+            |wait: &Wait| wait.outlook != Outlook::WillClear && wait.reason != Reason::AwaitingOrder;
+        let Some(mut wait) = judged.judgement.wait.clone().filter(is_held) else { continue };
         if is_deleted && wait.reason != Reason::Forbidden {
             wait.outlook = Outlook::MayClear;
             wait.message = match is_overdue.then(|| awaited_sibling(&judged.pod)).flatten() {
@@ -72,6 +73,20 @@ pub fn explain(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut
             wait.message = messages::not_deleted_at_deadline(&wait.message, &namespace);
         }
         judged.set_wait(wait);
+    }
+    update_later_pods(pods);
+}
+
+/// Gives the pods that only wait for their turn the outlook that the earlier ones have now.
+fn update_later_pods(pods: &mut EvictablePods) {
+    let waits = pods.pods.iter().filter_map(|judged| judged.judgement.wait.as_ref());
+    let own_waits = waits.filter(|wait| wait.reason != Reason::AwaitingOrder);
+    let Some(outlook) = own_waits.map(|wait| wait.outlook).max() else { return };
+    for judged in &mut pods.pods {
+        let is_outdated = |wait: &&Wait| wait.reason == Reason::AwaitingOrder && wait.outlook > outlook;
+        if let Some(wait) = judged.judgement.wait.as_ref().filter(is_outdated) {
+            judged.set_wait(Wait { outlook, ..wait.clone() });
+        }
     }
 }
 

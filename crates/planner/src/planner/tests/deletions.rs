@@ -133,6 +133,18 @@ fn pods_keep_their_order_when_the_permission_to_delete_is_taken_away() {
     assert_eq!(reasons, ["Forbidden", "AwaitingOrder"]);
 }
 
+#[test]
+fn a_pod_that_waits_for_its_turn_behind_a_deleted_one_needs_no_label() {
+    let web_last = json!({"podSelector": {"matchLabels": {"app": "web"}}, "action": "Evict", "order": 1});
+    let mut world = world("true", &json!({"pods": {"rules": [web_last]}}));
+    world.cluster.apply_pod(Pod { namespace: "plain".into(), ..pod("web-0", "web", Some("a")) });
+    world.steps_until_rest();
+    assert!(world.cordoned("a"));
+    world.wait(60);
+    world.run(Some("spare"));
+    assert_eq!((world.phase("p"), &world.evicted[..]), (PlanPhase::Completed, &["web-0".to_owned()][..]));
+}
+
 /// A plan whose deadline has come on the nodes `a` and `b`, with these pods under a PDB that allows nothing.
 fn overdue(placed: &[&str], change: impl FnOnce(&mut World)) -> World {
     let mut world =
