@@ -17,7 +17,7 @@ const budgets = [{ namespace: 'default', name: 'single', unavailable: 1 }];
 const plan = { manifest };
 
 // The page asks the plugin which parts of the files go into a link. Without a display, the plugin opens no browser.
-const { DISPLAY, WAYLAND_DISPLAY, ...env } = process.env;
+const env = { ...process.env, DISPLAY: undefined, WAYLAND_DISPLAY: undefined };
 const lab = spawn(process.argv[3], ['lab'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
 try {
   const { value: greeting } = await createInterface(lab.stdout)[Symbol.asyncIterator]().next();
