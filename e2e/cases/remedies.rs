@@ -29,7 +29,7 @@ fn closed_window() -> Value {
     json!([{"schedule": "0 3 29 2 *", "duration": "1h"}])
 }
 
-/// The commands that `status` prints correct a PDB, allow emptyDir, a bare pod and the only control-plane node, and end the preflight.
+/// The commands and rules that `status` prints correct a PDB, allow emptyDir, a bare pod and the only control-plane node, and end the preflight.
 async fn pasted_commands_correct_a_first_install(env: CaseEnv) -> Result<()> {
     let all = env.nodes(["a"], 10).await?;
     env.namespace.deployment("cache", 1, &Template::new().empty_dir("data")).await?;
@@ -50,7 +50,13 @@ async fn pasted_commands_correct_a_first_install(env: CaseEnv) -> Result<()> {
     let mut spec = over(&all, "5m", "Uncordon");
     spec["preflightOnly"] = json!(true);
     let plan = env.plan("plan", spec).await?;
-    for word in ["doctor --fix", "emptyDir", "unmanaged", "allowControlPlaneOutage", "preflightOnly"] {
+    paste(&env, &plan, "doctor --fix").await?;
+    let status = plan.statuses().pop().unwrap_or_default();
+    let remedies = status.problems().iter().flat_map(|problem| &problem.message.remedies);
+    let lines: Vec<&str> = remedies.flat_map(|remedy| &remedy.lines).map(String::as_str).collect();
+    let rules: serde_json::Value = serde_saphyr::from_str(&lines.join("\n"))?;
+    plan.change(json!({"pods": {"rules": rules}})).await?;
+    for word in ["allowControlPlaneOutage", "preflightOnly"] {
         paste(&env, &plan, word).await?;
     }
     answers(&env, "doctor other", 3, &["1 of 1 PDB will block", "doctor --fix other"]).await?;
