@@ -21,8 +21,10 @@ const env = { ...process.env, DISPLAY: undefined, WAYLAND_DISPLAY: undefined };
 const lab = spawn(process.argv[3], ['lab'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
 try {
   const { value: greeting } = await createInterface(lab.stdout)[Symbol.asyncIterator]().next();
+  const address = greeting?.match(/http:\S+/)?.[0];
+  if (!address) throw new Error(`the plugin has printed no address: ${greeting}`);
   const body = JSON.stringify({ now: new Date(), files, budgets, plan, want: 'link' });
-  const answer = await (await fetch(`${greeting.match(/http:\S+/)[0]}answer`, { method: 'POST', body })).json();
+  const answer = await (await fetch(`${address}answer`, { method: 'POST', body })).json();
   if (!answer.files) throw new Error(JSON.stringify(answer));
   console.log(`http://127.0.0.1:8000/lab/#cluster=${await pack({ files: shortened(answer.files), budgets, plan })}`);
 } finally {
