@@ -15,6 +15,7 @@ resources:
 - network-policy.yaml
 - admission-policy.yaml
 - gitops-warning.yaml
+- budget-warning.yaml
 - removal-policy.yaml
 - deployment.yaml
 labels:

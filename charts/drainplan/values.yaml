@@ -33,6 +33,13 @@ maxCordonedNodes: ""
 # See docs/guides/stuck-upgrade.md. Default: no namespace.
 unblockNamespaces: ""
 
+# An admission policy for the PodDisruptionBudgets that can never allow an eviction. See docs/reference/chart.md#warn-of-blocking-pdbs.
+blockingBudgets:
+  # Warn whoever writes such a PDB, Deny the request, or Ignore it.
+  action: Warn
+  # A label selector for the namespaces in which the policy applies, such as "team". Default: all namespaces.
+  namespaces: ""
+
 # The log filter, for example info, debug or info,drainplan=debug. Default: info.
 logLevel: ""
 

@@ -2,6 +2,7 @@
 
 mod bad_updates;
 mod budget_messages;
+mod budget_warning;
 mod case;
 mod chat;
 mod checks;
@@ -129,6 +130,7 @@ pub fn tests() -> Result<Vec<Test>> {
         spellings::cases(),
         standing::cases(),
         rehearsal::cases(),
+        budget_warning::cases(),
         team_questions::cases(),
         dump::cases(),
         bad_updates::cases(),

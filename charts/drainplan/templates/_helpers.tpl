@@ -3,8 +3,10 @@
 {{- $root := index . 0 }}
 {{- $text := $root.Files.Get (index . 1) | required (printf "the chart has no file %s" (index . 1)) }}
 {{- $rbac := $root.Values.rbac }}
+{{- $budgets := $root.Values.blockingBudgets | default dict }}
 {{- $isWanted := dig (index . 1) true (dict
     "manifests/admission-policy.yaml" (dig "limitPatches" true $rbac)
+    "manifests/budget-warning.yaml" (ne (dig "action" "Warn" $budgets) "Ignore")
     "manifests/node-leases-role.yaml" (and (dig "nodeLeases" true $rbac) (not $root.Values.readOnly))) }}
 {{- range regexSplit "(?m)^---$" ($text | replace "drainplan-system" $root.Release.Namespace) -1 }}
 {{- $object := fromYaml . }}
@@ -33,8 +35,14 @@
 {{- else if and (eq $object.kind "ValidatingAdmissionPolicy") (eq $object.metadata.name "drainplan-controller-pods") }}
 {{- /* A plan with pods.surge moves the pods of any namespace. */}}
 {{- if not (or $root.Values.components.surge (eq $root.Values.unblockNamespaces "*")) }}
-{{- $_ := set (first $object.spec.variables) "expression" (include "drainplan.selectsNamespace" $root.Values.unblockNamespaces) }}
+{{- $_ := set (first $object.spec.variables) "expression" (include "drainplan.selectsNamespace" (list "unblockNamespaces" $root.Values.unblockNamespaces)) }}
 {{- end }}
+{{- else if and (eq $object.kind "ValidatingAdmissionPolicy") (eq $object.metadata.name "drainplan-blocking-budgets") }}
+{{- with $budgets.namespaces }}
+{{- $_ := set (first $object.spec.variables) "expression" (include "drainplan.selectsNamespace" (list "blockingBudgets.namespaces" .)) }}
+{{- end }}
+{{- else if eq $object.metadata.name "drainplan-blocking-budgets" }}
+{{- $_ := set $object.spec "validationActions" (list (dig "action" "Warn" $budgets)) }}
 {{- else if has $object.kind (list "PodMonitor" "PrometheusRule") }}
 {{- $_ := merge $object.metadata.labels ($root.Values.monitoring.labels | default dict) }}
 {{- else if or (eq $object.kind "CustomResourceDefinition") (eq $object.metadata.name "drainplan-jobs") }}
@@ -68,11 +76,12 @@
 {{- toYaml $components }}
 {{- end }}
 
-{{- /* The CEL expression that tests the namespace of a request. Takes a label selector, as --unblock-namespaces does. */}}
+{{- /* The CEL expression that tests the namespace of a request. Takes (list value selector), with a label selector as in --unblock-namespaces. */}}
 {{- define "drainplan.selectsNamespace" }}
+{{- $value := index . 0 }}
 {{- $tests := list }}
 {{- /* A comma within parentheses separates values. */}}
-{{- range regexFindAll `([^,(]|\([^)]*\)?)+` (trim .) -1 }}
+{{- range regexFindAll `([^,(]|\([^)]*\)?)+` (trim (index . 1)) -1 }}
 {{- $key := regexFind `[-\w./]+` . }}
 {{- $label := printf "namespaceObject.metadata.?labels[?'%s']" $key }}
 {{- $test := print $label ".hasValue()" }}
@@ -80,7 +89,7 @@
 {{- $values := regexReplaceAll `^.*[=(]|[) ]` . "" | splitList "," | toJson }}
 {{- $test = printf "(%s && %s.value() in %s)" $test $label $values }}
 {{- else if not (regexMatch `^ *!? *[-\w./]+ *$` .) }}
-{{- fail (printf "unblockNamespaces: %q selects no labels; write for example team=shop, team!=shop, team in (shop,mail), team or !team" (trim .)) }}
+{{- fail (printf "%s: %q selects no labels; write for example team=shop, team!=shop, team in (shop,mail), team or !team" $value (trim .)) }}
 {{- end }}
 {{- $tests = append $tests (print (ternary "!" "" (regexMatch `!| notin *\(` .)) $test) }}
 {{- end }}
