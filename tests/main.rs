@@ -1,6 +1,7 @@
 //! The tests that need no cluster: of the programs, the documents and the manifests. They are one program, because each program
 //! costs a link of the whole library.
 
+mod answers;
 mod chart;
 mod defaults;
 mod doctor;

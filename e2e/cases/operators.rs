@@ -159,7 +159,7 @@ async fn storage_operator_replaces_its_budget(env: CaseEnv) -> Result<()> {
     const CLUSTERS: Custom = kind("disks.example.dev", "Cluster", "clusters");
     let nodes = env.nodes(["a", "b"], 110).await?;
     for (number, node) in nodes.iter().chain(&nodes).enumerate() {
-        let labels = json!({"app": "osd", HOST: node, "id": number.to_string()});
+        let labels = json!({"app": "osd", "rook_cluster": "disks", HOST: node, "id": number.to_string()});
         let pod = json!({"nodeSelector": {"kubernetes.io/hostname": node}, "containers": [{"name": "osd", "image": "osd"}]});
         let spec = json!({"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}});
         env.namespace

@@ -26,7 +26,7 @@ use crate::planner::{Settings, selects};
 pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;
     let mut selection = Selection::of(global, arguments, &source).await?;
-    let cluster = source.read(&selection.scope()).await?;
+    let cluster = source.read_with_volumes(&selection.scope()).await?;
     if let Selection::Node(name, _) = &mut selection {
         *name = whole_name(&cluster, name)?.to_owned();
     }
@@ -56,11 +56,11 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
         &settings,
         |explainer, pod| {
             if let Some(policy) = pod.node.as_ref().and_then(|node| policies.get(node)) {
-                return explainer.judge(pod, policy);
+                return with_its_node(explainer, pod, policy, explainer.judge(pod, policy));
             }
             let mut judgement = without_plan(&cluster, explainer, pod, knows_plans);
             judgement.wait.iter_mut().for_each(|wait| explainer.offer_help(pod, wait));
-            judgement
+            with_its_node(explainer, pod, &PodPolicy::default(), judgement)
         },
     );
     let exit = if report.is_blocked() { Exit::Blocked } else { Exit::Success };
@@ -80,6 +80,17 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
         };
         pen.all(&report.problems) + &pods
     })
+}
+
+/// Holds a pod that could be evicted now, but whose node would never become empty.
+fn with_its_node(
+    explainer: &Explainer<'_>,
+    pod: &Pod,
+    policy: &PodPolicy,
+    mut judgement: Judgement,
+) -> Judgement {
+    judgement.wait = judgement.wait.or_else(|| explainer.held_by_ties(pod, policy));
+    judgement
 }
 
 /// Returns the worst that a plan says about the node itself.

@@ -275,6 +275,19 @@ impl Source {
             Self::Files { cluster, .. } => Ok(Cluster::clone(cluster)),
         }
     }
+
+    /// Reads the same, and for all namespaces also the volumes, which may tie pods to their nodes.
+    pub async fn read_with_volumes(&self, scope: &Scope) -> anyhow::Result<Cluster> {
+        match (self, scope) {
+            (Self::Live(live), Scope::All) => {
+                let mut cluster = live.read(scope).await?;
+                live.read_volumes(&mut cluster).await?;
+                Ok(cluster)
+            }
+            (Self::Files { cluster, .. }, Scope::All) => Ok(Cluster::clone(cluster)),
+            (_, Scope::One(_)) => self.read(scope).await,
+        }
+    }
 }
 
 /// Completes the name of a node that a screen has shown without its domain.

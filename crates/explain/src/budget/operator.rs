@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::numbers::selected;
 use super::owners::{DesiredReplicas, desired_replicas, scaled_owner};
 use crate::cluster::{
-    Amount, Cluster, Labels, Operator, OwnerRef, Pdb, Pod, RestartPolicy, Scale, SingleInstance, Text,
+    Amount, Cluster, Labels, Operator, OwnerRef, Pdb, Pod, RestartPolicy, Scale, SingleInstance, System, Text,
 };
 
 /// Labels that differ between the pods of one owner and do not mark a role.
@@ -31,9 +31,12 @@ pub fn seems_operated(cluster: &Cluster, budget: &Pdb) -> bool {
 /// Returns the owner whose operator moves the pod when it sees the drain. That is a custom resource that owns the budget or
 /// runs the pod, or the owner of the pod where the budget is about a role.
 ///
-/// It needs no list of products, so new operators work as well.
+/// New operators need no entry in the list of systems, except for the pods of a Deployment: many operators only write its budget.
 #[must_use]
 pub fn operator<'a>(cluster: &Cluster, budget: &'a Pdb, pod: &'a Pod) -> Option<&'a OwnerRef> {
+    if cluster.deployment_of(pod).is_some() && !System::runs(pod) {
+        return None;
+    }
     if let Some(owner) = &budget.operator {
         return Some(owner);
     }

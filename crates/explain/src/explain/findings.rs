@@ -1,7 +1,9 @@
 //! Problems of a budget, whether it blocks a pod now or not.
 
+use std::sync::Arc;
+
 use super::facts::budget::BudgetDetails;
-use super::facts::{owners, unready};
+use super::facts::unready;
 use super::judgement::Explanation;
 use super::messages;
 use super::rules::{
@@ -49,8 +51,12 @@ pub fn problems(snapshot: &Snapshot<'_>, details: &BudgetDetails<'_>) -> Vec<Bud
         found(Finding::Stale, unobserved_spec(snapshot, budget)),
         selects_jobs(details),
     ];
-    // An operator writes its budgets on purpose. One that cannot be computed is a mistake, unless the operator owns it.
-    let on_purpose = owners::operator(cluster, budget).is_some() && (budget.operator.is_some() || counts);
+    // An operator that moves the pods writes its budgets on purpose. One that cannot be computed is a mistake, unless the operator owns it.
+    let is_moved = |pod: &Arc<Pod>| budget::operator(cluster, budget, pod).is_some();
+    let on_purpose = match budget::selected(cluster, budget).next() {
+        Some(pod) => is_moved(pod) && (budget.operator.is_some() || counts),
+        None => budget.operator.is_some(),
+    };
     let is_problem = |finding| !on_purpose || matches!(finding, Finding::Overlaps | Finding::Stale);
     let all = all.into_iter().flatten().filter(|(finding, ..)| is_problem(*finding));
     all.map(|(finding, message, remedy)| {

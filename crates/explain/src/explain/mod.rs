@@ -24,12 +24,13 @@ mod selection;
 mod snapshot;
 #[cfg(test)]
 mod tests;
+mod tied_pods;
 
 pub use cache::{Cache, Revision};
 pub use clock::Clock;
 pub use drains::{awaits_eviction, has_only_held_pods, is_drained};
 pub use explainer::{Explainer, FollowUp};
-pub use facts::moves::{Need, Owners};
+pub use facts::moves::{Need, Owners, runs_only_once};
 pub use facts::refusals::{is_denied, reason_of_answer};
 pub use facts::restarts::{Quorum, Restart, allows_deletions, cost as restart_cost, deletion_consent};
 pub use facts::storage::{is_local_storage, may_be_storage};

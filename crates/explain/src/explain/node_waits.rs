@@ -271,11 +271,11 @@ pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
     let allow = format!("let PDB {name} allow {} unavailable pods", pods.len());
     let (outlook, why, remedy) = if tied {
         let why = "can run only on this node, because of their volumes or their node selector";
-        (
-            Outlook::NeverClears,
-            why,
-            Remedy::edit_budget(format!("{allow}, or move these pods to other nodes")),
-        )
+        let remedy = match budget.operator {
+            Some(_) => Remedy::other("move these pods to other nodes"),
+            None => Remedy::edit_budget(format!("{allow}, or move these pods to other nodes")),
+        };
+        (Outlook::NeverClears, why, remedy)
     } else {
         let otherwise = if budget.operator.is_some() { String::new() } else { format!(", or {allow}") };
         let remedy = format!(

@@ -19,6 +19,8 @@ pub struct System {
     returning: &'static [Sign],
     /// Its operator ties each pod with data to its node. The `hostPath` volumes of the other pods have logs and programs.
     ties_its_data: bool,
+    /// Its operator changes the PDB, or moves the pod, when a member that is tied to its node waits for a drain.
+    adapts_budget: bool,
     /// The custom resource of which each node has one, with one member. It has no scale.
     per_node: Option<&'static str>,
     /// Set if its data can be at risk although all its pods are Ready.
@@ -77,6 +79,7 @@ const GENERAL: System = System {
     helpers: &[],
     returning: &[],
     ties_its_data: false,
+    adapts_budget: false,
     per_node: None,
     check: None,
     single_instance: SingleInstance::Unknown,
@@ -89,6 +92,7 @@ const SYSTEMS: &[System] = &[
     System {
         name: "CloudNativePG",
         members: &[Sign::Owner("postgresql.cnpg.io", "Cluster")],
+        adapts_budget: true,
         single_instance: SingleInstance::Blocks("spec.enablePDB: false"),
         blocking_budget: Some(budget_of_only_postgres),
         ..GENERAL
@@ -108,6 +112,7 @@ const SYSTEMS: &[System] = &[
         members: &[Sign::Owner("longhorn.io", "InstanceManager")],
         helpers: &[Sign::Group("longhorn.io")],
         ties_its_data: true,
+        adapts_budget: true,
         per_node: Some("instancemanagers.longhorn.io"),
         returning: &[
             Sign::Owner("longhorn.io", "BackingImageManager"),
@@ -131,6 +136,7 @@ const SYSTEMS: &[System] = &[
         members: &[Sign::Label("app", "rook-ceph-osd"), Sign::Label("app", "rook-ceph-mon")],
         helpers: &[Sign::HasLabel("rook_cluster")],
         ties_its_data: true,
+        adapts_budget: true,
         check: Some(ReadyCheck { file: "rook.yaml", group: "ceph.rook.io", metric_prefix: "ceph_" }),
         ..GENERAL
     },
@@ -207,6 +213,12 @@ impl System {
     #[must_use]
     pub fn ties_data_of(pod: &Pod) -> bool {
         SYSTEMS.iter().any(|system| system.ties_its_data && system.has(pod))
+    }
+
+    /// Whether a pod belongs to a system that makes way for a drain, although several of its pods are tied to the node.
+    #[must_use]
+    pub fn adapts_budget_of(pod: &Pod) -> bool {
+        SYSTEMS.iter().any(|system| system.adapts_budget && system.has(pod))
     }
 
     fn has(&self, pod: &Pod) -> bool {

@@ -36,6 +36,8 @@ pub struct Workload {
 pub struct Surge {
     /// Its `maxSurge` as a number of pods; 0 with the strategy Recreate.
     pub max: u32,
+    /// Its strategy is Recreate, which says that two of its pods must never run together.
+    pub recreates: bool,
     /// An earlier release has added one replica, and nobody has changed the scale since. The managed fields say so.
     pub extra_replica: bool,
     /// No field manager owns `spec.replicas`, as after a server-side apply without that field. So nothing says who has set the scale.

@@ -1,6 +1,7 @@
 //! Which change of a budget would save time. Each change is simulated.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use jiff::Timestamp;
 
@@ -10,7 +11,7 @@ use super::trials::{Trial, Trials};
 use super::workers::Workers;
 use crate::api::{Command, NodePhase};
 use crate::budget;
-use crate::cluster::{Amount, BudgetKey, Cluster, Pdb};
+use crate::cluster::{Amount, BudgetKey, Cluster, Pdb, Pod};
 
 /// How many budgets are tried.
 const MAX_TRIED: usize = 3;
@@ -83,7 +84,7 @@ fn looser(question: &Question, budget: &BudgetKey) -> Option<(String, Trial)> {
         .budget(budget)
         .filter(|budget| !budget::seems_operated(&question.cluster, budget))?;
     let unavailable = Unavailable::of(&question.cluster, budget, question.now)?;
-    let (change, changed) = (unavailable.allowed < unavailable.pods - 1)
+    let (change, changed) = (unavailable.allowed < unavailable.most)
         .then(|| unavailable.allow(budget, unavailable.allowed + 1))?;
     Some((change, Trial::Budget(Box::new(changed))))
 }
@@ -95,6 +96,8 @@ pub struct Unavailable {
     pub pods: i32,
     /// Those that may be unavailable.
     pub allowed: i32,
+    /// The most that may be advised: one pod stays, and of a StatefulSet the majority.
+    pub most: i32,
 }
 
 impl Unavailable {
@@ -103,7 +106,10 @@ impl Unavailable {
     pub fn of(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Option<Self> {
         let pods = budget::recompute(cluster, budget, now).numbers.expected_pods.max(0);
         let required = budget::desired_of(budget, pods).ok()?;
-        Some(Self { pods, allowed: pods.saturating_sub(required).clamp(0, pods) })
+        let is_member =
+            |pod: &Arc<Pod>| pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "StatefulSet");
+        let most = if budget::selected(cluster, budget).any(is_member) { (pods - 1) / 2 } else { pods - 1 };
+        Some(Self { pods, allowed: pods.saturating_sub(required).clamp(0, pods), most })
     }
 
     /// Returns the field to write so that another number of pods may be unavailable, and the budget with it.

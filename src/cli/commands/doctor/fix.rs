@@ -81,7 +81,7 @@ impl<'a> Fix<'a> {
             );
             say_on_stderr(&format!(
                 "PDB {} stays as it is, because its correction lets the only pod of a workload go down.\n  \
-                 Run two replicas, or name the PDB to accept that:\n    {}\n",
+                 Name the PDB to accept that:\n    {}\n",
                 visible_line(&name),
                 visible_line(&command)
             ));

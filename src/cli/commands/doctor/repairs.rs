@@ -53,9 +53,7 @@ pub enum Note {
 impl Display for Note {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
-            Self::OnlyPod => {
-                write!(f, "its only pod is down while it is replaced: run two replicas to avoid that")
-            }
+            Self::OnlyPod => write!(f, "its only pod is down while it is replaced"),
             Self::NoPodSelected => write!(f, "it then selects no pod: you can also delete it"),
             Self::NotCreatedAgain => write!(
                 f,

@@ -155,6 +155,18 @@ fn volume_without_twin(cluster: &Cluster, pod: &Pod, clock: &Clock) -> Option<St
     if let Some(data) = losses.iter().find(|loss| loss.kind() == Loss::NodeData) {
         return Some(format!("a second pod would serve without the data in {}", list(&data.details())));
     }
+    volume_for_one_node(cluster, pod)
+}
+
+/// Whether the Deployment of a pod must not have a second replica, by its strategy or its volumes.
+#[must_use]
+pub fn runs_only_once(cluster: &Cluster, pod: &Pod) -> bool {
+    cluster
+        .deployment_of(pod)
+        .is_some_and(|of| of.surge.recreates || volume_for_one_node(cluster, pod).is_some())
+}
+
+fn volume_for_one_node(cluster: &Cluster, pod: &Pod) -> Option<String> {
     let is_shared = |claim: &PodKey| {
         let volume = cluster.volumes.of_claim(claim);
         volume.is_some_and(|volume| volume.shared && (!volume.has_one_writer || pod.only_reads(claim)))

@@ -199,12 +199,6 @@ pub fn failure<'a>(cluster: &'a Cluster, owner: &OwnerRef) -> Option<&'a str> {
     own.or_else(|| cluster.replica_sets_of(&owner.uid).filter_map(|set| set.replica_failure.as_deref()).min())
 }
 
-/// The owner whose operator writes a budget or moves its pods. People must not change such a budget.
-pub fn operator<'a>(cluster: &'a Cluster, budget: &'a Pdb) -> Option<&'a OwnerRef> {
-    let of_pod = || budget::operator(cluster, budget, budget::selected(cluster, budget).next()?);
-    budget.operator.as_deref().or_else(of_pod)
-}
-
 /// The remedy where several budgets select the same pods and an operator writes one of them: it would write it again.
 pub fn keep_operators_budget(budgets: &[&Pdb], pods: &str) -> Option<String> {
     let (operated, others): (Vec<&Pdb>, Vec<&Pdb>) =

@@ -11,6 +11,7 @@ use crate::api::{Command, Outlook, Remedy, after, compose};
 use crate::budget::{self, Cause, Replicas};
 use crate::cluster::{Amount, Autoscaler, Cluster, Pdb, Workload, WorkloadKind};
 use crate::explain::facts::budget::BudgetDetails;
+use crate::explain::facts::moves::runs_only_once;
 use crate::explain::facts::owners::{self, Owner};
 use crate::explain::judgement::Explanation;
 use crate::explain::messages;
@@ -122,11 +123,12 @@ pub fn budget_never_allows(case: &Case<'_, '_>) -> Option<Explanation> {
         && !case.policy.evicts_others()
         && !case.policy.is_command
     {
-        found.remedy = Remedy::edit_budget(format!(
+        let text = format!(
             "{}; or, if an operator of {operated} moves its pods when it sees the cordon, add a rule with the action AwaitOperator \
              to spec.pods.rules",
             found.remedy.text
-        )).or_edit_plan();
+        );
+        found.remedy = Remedy { text, ..found.remedy }.or_edit_plan();
     }
     Some(found)
 }
@@ -160,7 +162,7 @@ fn requires_too_many(cluster: &Cluster, details: &BudgetDetails<'_>) -> Option<E
     let budget = details.budget;
     let best_case = &details.state.best_case;
     let never = |message, remedy: String| {
-        Some(Explanation { outlook: Outlook::NeverClears, message, remedy: Remedy::edit_budget(remedy) })
+        Some(Explanation { outlook: Outlook::NeverClears, message, remedy: edit(budget, remedy) })
     };
     if best_case.neither_field {
         let name = messages::budget(budget);
@@ -230,10 +232,21 @@ pub fn blocks_at_minimum(cluster: &Cluster, details: &BudgetDetails<'_>) -> Opti
             messages::count(fewest.required, "healthy pod"),
             fewest.healthy,
         );
-        let remedy = Remedy::edit_budget(allow_one(cluster, details));
+        let remedy = edit(budget, allow_one(cluster, details));
         Some(Explanation { outlook: Outlook::NeverClears, message, remedy })
     };
     details.tried.at_minimum.get_or_init(explain).clone()
+}
+
+/// Returns the remedy that changes a budget. An operator would undo a patch, so its custom resource has to change.
+fn edit(budget: &Pdb, change: String) -> Remedy {
+    match &budget.operator {
+        Some(owner) => Remedy::other(format!(
+            "{change}; {} {} owns that PDB, so make the change there",
+            owner.kind, owner.name
+        )),
+        None => Remedy::edit_budget(change),
+    }
 }
 
 /// Returns the remedy that allows one eviction.
@@ -263,6 +276,9 @@ fn more_replicas(cluster: &Cluster, details: &BudgetDetails<'_>) -> Option<Strin
     let (None, Some(Amount::Int(required))) = (&budget.max_unavailable, &budget.min_available) else {
         return None;
     };
+    if details.owners.iter().filter_map(|owner| owner.pods.first()).any(|pod| runs_only_once(cluster, pod)) {
+        return None;
+    }
     let needed = required.saturating_add(1);
     let uncounted = details.state.uncounted.iter().map(|of| of.replicas);
     let mut replicas = details.owners.iter().map(|owner| owner.replicas).chain(uncounted);

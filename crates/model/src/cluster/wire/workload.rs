@@ -70,7 +70,7 @@ impl Strategy {
 
     /// Returns how many more pods a rollout may run. A percentage is rounded up; the default is 25%.
     fn max_surge(&self, replicas: i32) -> u32 {
-        if !matches!(self.kind.as_str(), "" | "RollingUpdate") {
+        if self.recreates() {
             return 0;
         }
         let positive = |number: i32| u32::try_from(number).unwrap_or(0);
@@ -80,6 +80,10 @@ impl Strategy {
             Some(IntOrString::String(percent)) => percent.trim_end_matches('%').parse().map_or(0, share),
             None => share(25),
         }
+    }
+
+    fn recreates(&self) -> bool {
+        !matches!(self.kind.as_str(), "" | "RollingUpdate")
     }
 }
 
@@ -166,6 +170,7 @@ impl WireWorkload {
             },
             surge: Surge {
                 max: if is_deployment { spec.strategy.max_surge(replicas) } else { 0 },
+                recreates: is_deployment && spec.strategy.recreates(),
                 // A move begins with at least one replica, so the last one is never an extra one.
                 extra_replica: replicas > 1 && scaled_by.iter().any(|by| by == names::SURGE_FIELD_MANAGER),
                 unowned: is_deployment && scaled_by.is_empty(),

@@ -34,7 +34,7 @@ impl Outage {
             Self::OneReplica => {
                 ("one replica", "run a second replica with a PDB, or set pods.surge: Singletons in a plan")
             }
-            Self::OneFixedReplica => ("one replica", "run a second replica with a PDB"),
+            Self::OneFixedReplica => ("one replica", "drain at a time when that pause does no harm"),
             Self::OneInstance => ("one instance", "give the database a second instance"),
             Self::OnOneNode => ("all replicas on one node", PACE),
             Self::NoRoom => ("no room on other nodes", ADD_NODE),

@@ -3,11 +3,11 @@
 //! Such a budget lets its first pods go, and then waits for replacements that stay Pending. The node is never empty, and its other
 //! pods may be down until its deadline.
 //!
-//! - If the pods are tied to the node, and others are too, the node is not started.
+//! - If the pods are tied to the node, the node is not started.
 //! - Otherwise a new node may help, and an autoscaler adds one only for Pending pods. So the node starts, and the pods of the budget
 //!   go first. The others wait until the budget can let the node become empty.
 //! - A preflight names both.
-//! - Tied pods do not count if an operator owns their budget, because it may change the budget during the drain.
+//! - Tied pods do not count if their operator is expected to change the budget during the drain.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use super::moving_pods::nodes_afterwards;
 use crate::api::{OnNodeTimeout, Reason};
 use crate::budget;
 use crate::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
-use crate::explain::{Explainer, Wait};
+use crate::explain::Wait;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
@@ -62,37 +62,32 @@ fn uses_budget(judged: &JudgedPod) -> bool {
         && judged.pod.restart_policy == RestartPolicy::Always
 }
 
-/// Returns how many pods a budget can do without when all are healthy; 0 if that is unknown.
-pub fn spare_pods(explainer: &Explainer<'_>, budget: &Pdb) -> usize {
-    let state = explainer.budget_state(budget);
-    let best = &state.best_case;
-    if !best.unread_scales.is_empty() {
-        return 0;
-    }
-    usize::try_from(best.healthy.saturating_sub(best.required)).unwrap_or(0)
+/// Whether the plan says that a node is emptied as far as possible.
+fn tries_anyway(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+    !ctx.mode.protects_cluster || draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods
 }
 
-/// Returns the crowded budgets of a node. There are none where the plan says that the node is emptied as far as possible.
+/// Returns the crowded budgets of a node.
 fn crowded<'a>(
     draft: &PlanDraft<'_>,
     ctx: &Context<'a>,
     node: &Node,
     pods: &EvictablePods,
 ) -> Vec<Crowded<'a>> {
-    if !ctx.mode.protects_cluster || draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods {
+    if tries_anyway(draft, ctx) {
         return Vec::new();
     }
     let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<Arc<Pod>>)> = BTreeMap::new();
     for JudgedPod { pod, .. } in pods.to_evict().filter(|judged| uses_budget(judged)) {
         if let Some(budget) = ctx.cluster.budgets_of(pod).next()
-            && !(budget.operator.is_some() && is_tied_to(ctx.cluster, pod, node))
+            && !(ctx.explainer.expects_operator(pod, &draft.policy) && is_tied_to(ctx.cluster, pod, node))
         {
             by_budget.entry(budget.key()).or_insert((budget, Vec::new())).1.push(Arc::clone(pod));
         }
     }
     let mut crowded = Vec::new();
     for (budget, pods) in by_budget.into_values().filter(|(_, pods)| pods.len() > 1) {
-        let spare = spare_pods(&ctx.explainer, budget);
+        let spare = ctx.explainer.spare_pods(budget);
         if 0 < spare && spare < pods.len() {
             crowded.push(Crowded { budget, pods, spare });
         }
@@ -106,19 +101,14 @@ fn set_waits(pods: &mut EvictablePods, of: &[&Pod], wait: &Wait) {
     }
 }
 
-/// Marks the pods of budgets that can never let a pending node become empty, if pods of others would be down meanwhile. A preflight
-/// marks them in any case.
-pub fn mark_tied(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut EvictablePods) {
-    let is_tied = |pod: &Pod| is_tied_to(ctx.cluster, pod, node);
-    if !pods.to_evict().any(|judged| judged.judgement.has_budget && is_tied(&judged.pod)) {
+/// Marks the pods of budgets that can never let a pending node become empty.
+pub fn mark_tied(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) {
+    if tries_anyway(draft, ctx) {
         return;
     }
-    for crowded in crowded(draft, ctx, node, pods) {
-        let Some(tied) = crowded.stranded(is_tied) else { continue };
-        if draft.is_preflight()
-            || pods.to_evict().any(|other| !crowded.has(&other.pod) && is_tied(&other.pod))
-        {
-            set_waits(pods, &tied, &ctx.explainer.stranded(crowded.budget, &tied, crowded.spare, true));
+    for judged in pods.pods.iter_mut().filter(|judged| uses_budget(judged)) {
+        if let Some(wait) = ctx.explainer.held_by_ties(&judged.pod, &draft.policy) {
+            judged.set_wait(wait);
         }
     }
 }

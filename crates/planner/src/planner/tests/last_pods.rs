@@ -20,6 +20,9 @@ fn ceph() -> World {
     });
     world.cluster.apply_workload(Workload { owner: Some(Arc::new(deployment)), ..workload("mon", 2) });
     world.cluster.apply_budget(Pdb { operator: ceph, ..pdb("osd", "maxUnavailable", 1) });
+    for name in ["osd-0", "osd-1", "osd-2", "osd-3", "mon-0", "mon-1"] {
+        world.set_pod(name, |pod| pod.labels = pod.labels.with("rook_cluster", Some("shop")));
+    }
     for name in ["osd-0", "osd-1", "mon-0"] {
         world.tie(name);
     }

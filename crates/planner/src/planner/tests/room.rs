@@ -24,7 +24,7 @@ fn world(label: &str, plan: &Value) -> World {
 const HOST: &str = "kubernetes.io/hostname";
 
 #[test]
-fn a_node_with_tied_pods_is_not_started_if_others_would_be_down() {
+fn a_node_with_more_tied_pods_than_their_budget_spares_is_not_started() {
     let mut blocked = world(HOST, &json!({}));
     blocked.run(None);
     assert_eq!(blocked.node_status("p", "a").reason.as_deref(), Some("Blocked"));
@@ -33,7 +33,8 @@ fn a_node_with_tied_pods_is_not_started_if_others_would_be_down() {
     let mut alone = world(HOST, &json!({}));
     alone.cluster.apply_pod(pod("web-0", "web", Some("a")));
     alone.run(None);
-    assert_eq!(alone.evicted, ["db-0", "web-0"]);
+    assert_eq!(alone.node_status("p", "a").reason.as_deref(), Some("Blocked"));
+    assert!(alone.evicted.is_empty(), "the eviction of db-0 would be in vain");
 }
 
 #[test]

@@ -104,7 +104,7 @@ fn two_disks_of_a_node_leave_if_their_operator_reacts() {
     let mut objects = Objects::nodes(&NODES).owned_budget("disk", &json!({"maxUnavailable": 1}));
     for (number, node) in NODES.iter().chain(&NODES).enumerate() {
         let name = format!("disk{number}");
-        let labels = json!({"labels": {"app": "disk"}});
+        let labels = json!({"labels": {"app": "disk", "rook_cluster": "shop"}});
         let tied = json!({"metadata": labels, "spec": {"nodeSelector": {"kubernetes.io/hostname": node}}});
         objects = objects.service(&name, &[node], 5).change("Pod", &format!("{name}-0"), &tied);
         objects = objects.change("ReplicaSet", &name, &json!({"spec": {"template": {"metadata": labels}}}));

@@ -38,7 +38,7 @@ struct Search<'c> {
     next: i32,
 }
 
-/// Returns the changes that have worked. A budget keeps at least one pod, and that of an operator stays as it is.
+/// Returns the changes that have worked. The budget of an operator stays as it is.
 pub fn search(simulator: &mut Simulator<'_>, pool: &Pool<'_>, first: &Causes) -> BTreeMap<BudgetKey, Faster> {
     let (cluster, now) = (Arc::clone(&simulator.before), simulator.question.now);
     let mut searches: BTreeMap<BudgetKey, Search<'_>> = BTreeMap::new();
@@ -113,7 +113,7 @@ impl Search<'_> {
         }
         self.next = match (self.enough, cause) {
             (Some(enough), _) => enough - (enough - self.too_few) / 2,
-            (None, Some(Cause::Slow(slow))) => needed(tried, slow).min(self.present.pods - 1).max(tried),
+            (None, Some(Cause::Slow(slow))) => needed(tried, slow).min(self.present.most).max(tried),
             (None, _) => tried,
         };
         self.next != tried

@@ -89,6 +89,11 @@ fn of_outage(Outage { workload, why, seconds, since }: &Outage) -> PoolProblem {
             "each has one replica, on a volume for one node",
             "upgrade at a time when that pause does no harm",
         ),
+        Why::NeverTwice => (
+            "it has one replica, which must not run twice",
+            "each has one replica, which must not run twice",
+            "upgrade at a time when that pause does no harm",
+        ),
         Why::LaxBudget => (
             "its PDB lets all replicas go at once",
             "their PDBs let all replicas go at once",
@@ -114,7 +119,7 @@ fn of_outage(Outage { workload, why, seconds, since }: &Outage) -> PoolProblem {
     let shared = Shared {
         what: format!("would be down in the upgrade, because {of_several}"),
         entry: format!("{workload} ({how_long})"),
-        is_pause: since.is_none() && matches!(why, Why::OneReplica | Why::OneVolume),
+        is_pause: since.is_none() && matches!(why, Why::OneReplica | Why::OneVolume | Why::NeverTwice),
     };
     PoolProblem { shared: Some(shared), ..PoolProblem::new(workload.clone(), problem) }
 }

@@ -7,6 +7,7 @@ use jiff::Timestamp;
 
 use super::objects::ObjectName;
 use crate::cluster::{Cluster, Pod, RestartPolicy, Text};
+use crate::explain::runs_only_once;
 use crate::forecast::pod_times::has_volume_for_one_node;
 use crate::scheduler::is_tied_to;
 
@@ -21,6 +22,8 @@ pub enum Why {
     OneReplica,
     /// It has one replica, and a volume that no second one could use.
     OneVolume,
+    /// The only replica of a Deployment with the strategy Recreate.
+    NeverTwice,
     LaxBudget,
     OnOneNode,
     /// It has no budget, and its last pod leaves before the replacement of an earlier one is Ready.
@@ -119,6 +122,8 @@ fn why(before: &Cluster, cluster: &Cluster, pod: &Pod) -> Why {
     let nodes: Vec<&Option<Text>> = replicas.map(|pod| &pod.node).collect();
     if nodes.len() <= 1 && &*workload.kind != "StatefulSet" && has_volume_for_one_node(before, pod) {
         Why::OneVolume
+    } else if nodes.len() <= 1 && runs_only_once(before, pod) {
+        Why::NeverTwice
     } else if nodes.len() <= 1 {
         Why::OneReplica
     } else if cluster.budgets_of(pod).next().is_some() {

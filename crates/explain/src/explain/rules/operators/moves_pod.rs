@@ -6,14 +6,15 @@ use super::remedies::{KnownRelease, operator_name, wait_for};
 use crate::api::words::capitalized;
 use crate::api::{Message, Outlook, PodAction, Remedy, compose};
 use crate::budget;
-use crate::cluster::{Cluster, OwnerRef, Pdb, Pod, SingleInstance};
+use crate::cluster::{Cluster, OwnerRef, Pdb, Pod, SingleInstance, System};
 use crate::explain::facts::budget::BudgetDetails;
-use crate::explain::facts::refusals;
 use crate::explain::facts::storage::is_local_storage;
+use crate::explain::facts::{refusals, unready};
 use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 use crate::explain::rules::budget_numbers::name;
 use crate::explain::rules::case::Case;
+use crate::scheduler::is_tied_to;
 
 /// Explains the wait of a pod that an operator moves. The most specific explanation wins.
 pub fn explain(case: &Case<'_, '_>) -> Option<Explanation> {
@@ -37,7 +38,29 @@ pub fn explain(case: &Case<'_, '_>) -> Option<Explanation> {
     if details.budget.operator.is_some() && is_local_storage(cluster, case.pod) {
         return Some(of_local_storage(&blocked, owner, case.pod));
     }
-    Some(of_any_operator(&blocked, owner, details.budget, case))
+    of_pod_in_trouble(&blocked, details, case)
+        .or_else(|| Some(of_any_operator(&blocked, owner, details.budget, case)))
+}
+
+/// Names a pod of the budget that finds no node, or crashes. No operator can move a pod there.
+fn of_pod_in_trouble(blocked: &str, details: &BudgetDetails<'_>, case: &Case<'_, '_>) -> Option<Explanation> {
+    let cluster = case.snapshot.cluster;
+    let node = cluster.node(case.pod.node.as_ref()?)?;
+    // A pod that the drain has taken waits for the node, and its operator knows that.
+    let pending = details
+        .unhealthy
+        .unschedulable
+        .iter()
+        .find(|pod| !System::adapts_budget_of(pod) || !is_tied_to(cluster, pod, node));
+    if let Some(pod) = pending {
+        let why = messages::quote_scheduler(pod.unschedulable.as_deref().unwrap_or_default());
+        let message = compose!("{blocked}. The scheduler finds no node for {}: {why}.", pod.name);
+        return Some(may_clear(message, Remedy::other(unready::give_a_node(&[pod]))));
+    }
+    let pod = details.unhealthy.failing.iter().find(|pod| pod.is_failing() && pod.uid != case.pod.uid)?;
+    let message =
+        compose!("{blocked}, and this pod of it is not Ready: {}.", unready::with_problem(cluster, pod));
+    Some(may_clear(message, Remedy::other(unready::repair(cluster, &[pod]))))
 }
 
 /// Whether time does not make the budget allow an eviction.

@@ -9,7 +9,7 @@ use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy
 use crate::explain::{Explainer, PodLoss, Treatment, completion_limit, losses, restart_cost};
 use crate::planner::decision::input::Settings;
 use crate::planner::pods::moving_pods::nodes_afterwards;
-use crate::planner::pods::stranded::{MAX_NODES, spare_pods};
+use crate::planner::pods::stranded::MAX_NODES;
 use crate::scheduler::{
     Reach, gets_new_node, is_tied_to, may_get_new_node, preempted_among, without_node_among,
 };
@@ -173,7 +173,7 @@ impl Drain<'_, '_> {
             }
         }
         by_budget.retain(|_, (budget, pods)| {
-            let spare = spare_pods(self.explainer, budget);
+            let spare = self.explainer.spare_pods(budget);
             let is_stranded = |pod: &&Pod| !may_get_new_node(self.cluster, pod);
             0 < spare
                 && spare < pods.len()
