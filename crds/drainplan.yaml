@@ -16,8 +16,10 @@ spec:
     - jsonPath: .status.columns.phase
       name: Phase
       type: string
-    - description: Number of nodes that are done, and number of all nodes of the plan
-      jsonPath: .status.progress
+    - description: >-
+        Number of nodes that are done, number of all nodes of the plan, and number of
+        failed nodes
+      jsonPath: .status.columns.nodes
       name: Nodes
       type: string
     - description: Pods that cannot be evicted now
@@ -1485,7 +1487,7 @@ spec:
                   What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
                   The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
                   the value begins with the check. If a failed node stops the plan, the value names that node.
-                  If a preflight finds blocked nodes without such pods, the value is their number.
+                  If a preflight finds blocked nodes without such pods, the value is their number. A plan that waits has here what would block its run.
                 type: string
               budgets:
                 description: >-
@@ -1608,12 +1610,15 @@ spec:
                 format: date-time
                 type: string
               columns:
-                description: "Internal: two columns of `kubectl get`."
+                description: "Internal: three columns of `kubectl get`."
                 properties:
                   nextNode:
                     description: >-
                       When the window opens that the next node waits for, NodeFailed, or otherwise
                       waitingFor.reason.
+                    type: string
+                  nodes:
+                    description: The progress, and how many nodes of a running plan have failed.
                     type: string
                   phase:
                     description: >-
@@ -1800,8 +1805,8 @@ spec:
               expectedEnd:
                 description: |-
                   When the plan will end if nothing changes. The controller simulates the plan on a copy of the cluster, and repeats the
-                  simulation while the plan runs. The field is absent in clusters with more than 30,000 pods. `kubectl drainplan forecast`
-                  shows the details.
+                  simulation while the plan runs. The field is absent if a node is expected to fail, and in clusters with more than
+                  30,000 pods. `kubectl drainplan forecast` shows the details.
                 format: date-time
                 type: string
               finishedAt:
@@ -3470,7 +3475,7 @@ spec:
                 type: array
               wouldBlock:
                 description: >-
-                  Up to 10 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of
+                  Up to 100 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of
                   shop/db".
                 items:
                   type: string

@@ -158,7 +158,9 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
         "nearest label is drainplan.dev/reboot-required",
     ];
     answers(&env, "status", 3, &said).await?;
-    ensure!(env.installation.testbed.kubectl(&["get", "drainplans"]).await?.contains("NodesWouldBlock"));
+    ensure!(env.installation.testbed.kubectl(&["get", "drainplans"]).await?.contains("LocalData"));
+    let failed = format!("drainplan/{}", env.named("weekly"));
+    env.installation.testbed.kubectl(&["wait", &failed, "--for=condition=PreflightPassed=False"]).await?;
 
     plan.change(
         json!({"pods": {"emptyDir": "Evict"}, "nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}}),

@@ -499,6 +499,7 @@ async fn check_columns(env: &CaseEnv, stored: &BTreeMap<String, Value>) -> Resul
             let mut expected: DrainPlanStatus = serde_json::from_value(before.clone())?;
             expected.columns = Some(Columns {
                 phase: before["phase"].as_str().map(str::to_owned),
+                nodes: expected.progress.clone(),
                 next_node: expected.waiting_for.as_ref().map(|wait| wait.reason.clone()),
             });
             ensure!(now == expected, "the status of the ended plan {name} is {now:?}, and not {expected:?}");

@@ -26,5 +26,5 @@ spec:
       status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True')
     failed: >-
       status.observedGeneration == metadata.generation &&
-      (status.phase == 'Suspended' ||
-      status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True' || c.type == 'PreflightPassed' && c.status == 'False'))
+      (status.phase == 'Suspended' || status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True' ||
+      status.phase == 'Checked' && c.type == 'PreflightPassed' && c.status == 'False'))

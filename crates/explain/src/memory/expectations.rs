@@ -5,6 +5,7 @@ use std::time::Duration;
 use foldhash::HashMap;
 use jiff::Timestamp;
 
+use crate::api::Problem;
 use crate::cluster::Text;
 
 /// How many workloads are remembered.
@@ -21,6 +22,10 @@ pub struct ExpectedCourse {
     pub fits_window: Option<bool>,
     /// The nodes that will not be drained.
     pub blocked: Vec<String>,
+    /// The errors that block these nodes, without their messages.
+    pub causes: Vec<Problem>,
+    /// The generation of the plan that was simulated.
+    pub generation: Option<i64>,
     /// Why the plan was not simulated to its end, as a sentence.
     pub declined: Option<String>,
     /// What `pace.order: Fastest` would save, if that was simulated and is worth a hint.

@@ -14,7 +14,7 @@ pub const WINDOW_OPEN: &str = "WindowOpen";
 pub const NODES_HEALTHY: &str = "NodesHealthy";
 /// Whether all checks pass now. Present when the plan has checks, until it ends.
 pub const CHECKS_PASSED: &str = "ChecksPassed";
-/// Whether no node is blocked. Present while `preflightOnly` is true.
+/// Whether no node is blocked. Present while `preflightOnly` is true, and while a plan waits for a run that would be blocked.
 pub const PREFLIGHT_PASSED: &str = "PreflightPassed";
 
 /// The reason of `Stalled` while a node of the last run is not back from its maintenance.

@@ -28,7 +28,7 @@ use super::{
         .message("the plan has started, so preflightOnly is too late: to suspend the plan, set suspend: true"),
     // Dashboards evaluate these paths with their own libraries, which differ in unions and other rare syntax.
     printcolumn(name = "Phase", type_ = "string", json_path = ".status.columns.phase"),
-    printcolumn(name = "Nodes", type_ = "string", json_path = ".status.progress", description = "Number of nodes that are done, and number of all nodes of the plan"),
+    printcolumn(name = "Nodes", type_ = "string", json_path = ".status.columns.nodes", description = "Number of nodes that are done, number of all nodes of the plan, and number of failed nodes"),
     printcolumn(name = "Waiting", type_ = "integer", json_path = ".status.podCounts.waiting", description = "Pods that cannot be evicted now"),
     printcolumn(name = "Blocked On", type_ = "string", json_path = ".status.blockedOn", description = "PodDisruptionBudgets or reasons that block the waiting pods"),
     printcolumn(name = "ETA", type_ = "string", json_path = ".status.expectedEnd", description = "When the plan will end if nothing changes"),

@@ -54,8 +54,8 @@ pub struct DrainPlanStatus {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing_nodes: Vec<String>,
     /// When the plan will end if nothing changes. The controller simulates the plan on a copy of the cluster, and repeats the
-    /// simulation while the plan runs. The field is absent in clusters with more than 30,000 pods. `kubectl drainplan forecast`
-    /// shows the details.
+    /// simulation while the plan runs. The field is absent if a node is expected to fail, and in clusters with more than
+    /// 30,000 pods. `kubectl drainplan forecast` shows the details.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub expected_end: Option<Time>,
     /// When the next window opens.
@@ -67,7 +67,7 @@ pub struct DrainPlanStatus {
     /// What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
     /// The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
     /// the value begins with the check. If a failed node stops the plan, the value names that node.
-    /// If a preflight finds blocked nodes without such pods, the value is their number.
+    /// If a preflight finds blocked nodes without such pods, the value is their number. A plan that waits has here what would block its run.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub blocked_on: Option<String>,
     /// What a person should know about the plan now, with what helps. `kubectl drainplan status` shows this list.
@@ -89,14 +89,14 @@ pub struct DrainPlanStatus {
     /// Internal: up to 10 risks that the run has taken, or costs that it has had.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub run_problems: Vec<Problem>,
-    /// Internal: two columns of `kubectl get`.
+    /// Internal: three columns of `kubectl get`.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub columns: Option<Columns>,
     /// What the next run will cost even if it succeeds, with one entry for each kind. Only a plan that waits, or that has
     /// preflightOnly, has this field.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub impact: Vec<PlanWarning>,
-    /// Up to 10 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of shop/db".
+    /// Up to 100 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of shop/db".
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub would_block: Vec<String>,
     /// Up to 10 nodes whose failed maintenance stops the plan.
@@ -259,6 +259,9 @@ pub struct Columns {
     /// Stopped if a failed node stops the plan, Stalled if something else does, and otherwise the phase.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub phase: Option<String>,
+    /// The progress, and how many nodes of a running plan have failed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub nodes: Option<String>,
     /// When the window opens that the next node waits for, NodeFailed, or otherwise waitingFor.reason.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_node: Option<String>,

@@ -51,7 +51,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
-use crate::api::{DrainPlan, DrainPlanStatus, OnNodeTimeout, PlanWarning, Reason, WarningReason};
+use crate::api::{DrainPlan, DrainPlanStatus, OnNodeTimeout, PlanWarning, Problem, Reason, WarningReason};
 use crate::memory::{ExpectedCourse, Saving};
 use crate::planner::selects;
 use crate::simulate::{Case, TraceEvent};
@@ -291,10 +291,17 @@ pub fn watch_compared_course(
     let fastest_saves = fastest.and_then(|watch| saving_of_fastest(question, plan, &course, watch));
     let forecast = report::report(plan, question, course, Vec::new());
     let blocked = forecast.nodes.into_iter().filter(|node| node.blocked).map(|node| node.name);
+    let blocked: Vec<String> = blocked.collect();
+    // The pods and the times of a simulation would change the status each time.
+    let causes =
+        forecast.errors.into_iter().filter(|error| error.pod_reason().is_some() && !blocked.is_empty());
+    let causes = causes.map(|error| Problem::error(error.reason, "").about(error.objects)).collect();
     Some(ExpectedCourse {
         ends_at: forecast.ends_at,
         fits_window: forecast.fits_window,
-        blocked: blocked.collect(),
+        blocked,
+        causes,
+        generation: plan.metadata.generation,
         declined: None,
         fastest_saves,
     })

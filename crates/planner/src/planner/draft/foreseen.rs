@@ -85,6 +85,8 @@ pub struct Foreseen {
     pub warnings: Vec<PlanWarning>,
     /// The causes of blocked nodes, the most frequent first.
     pub causes: Vec<String>,
+    /// How many causes have no problem of their own.
+    pub unexplained: usize,
     pub impact: Vec<PlanWarning>,
     /// The same warnings and impact, with one problem for each cause.
     pub problems: Vec<Problem>,

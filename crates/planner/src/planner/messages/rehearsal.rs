@@ -49,12 +49,41 @@ pub fn would_be_blocked(blocked: usize, all: usize) -> String {
     format!("{blocked} of {} would be blocked", count(all, "node"))
 }
 
+/// Only the simulation of the whole run has found that these nodes stay.
+pub fn found_by_simulation(nodes: &[String], plan: &str) -> Message {
+    compose!("a simulation of the run has not emptied {}", list(nodes)).with(remedies::forecast(plan))
+}
+
+/// One of the causes that the simulation has found.
+pub fn simulated_cause(Problem { reason, objects, .. }: &Problem) -> Message {
+    if objects.is_empty() {
+        compose!("pods would block a node during the run ({reason})")
+    } else {
+        compose!("PDB {} would block a node during the run ({reason})", list(objects))
+    }
+}
+
+/// Returns a cause as `status.wouldBlock` has it.
+pub fn cause_of_problem(Problem { reason, objects, .. }: &Problem) -> String {
+    if objects.is_empty() { reason.clone() } else { format!("{reason} of {}", objects.join(" and ")) }
+}
+
+/// Adds to the summary what blocks the nodes. `others` more causes have no name here.
+pub fn blocked_by(summary: &str, names: &[&str], others: usize) -> String {
+    let others = if others > 0 {
+        format!(", and {} in status.wouldBlock", count(others, "more cause"))
+    } else {
+        String::new()
+    };
+    if names.is_empty() { summary.to_owned() } else { format!("{summary}, by {}{others}", names.join(", ")) }
+}
+
 /// Adds the first causes to that summary, for `status.warnings`.
 pub fn with_causes(summary: &str, causes: &[Problem]) -> String {
     let mut sentences = vec![summary.to_owned()];
     sentences.extend(causes.iter().take(MAX_CAUSES).map(|cause| cause.to_message().line(MAX_ADVICE)));
     if causes.len() > MAX_CAUSES {
-        sentences.push(format!("status.problems has {}", count(causes.len() - MAX_CAUSES, "more cause")));
+        sentences.push(format!("status.wouldBlock has {}", count(causes.len() - MAX_CAUSES, "more cause")));
     }
     sentences.join("; ")
 }

@@ -6,9 +6,10 @@ use crate::planner::draft::plan::PlanDraft;
 
 /// Fills the empty columns from their fields. The status of an ended plan may be from a release that has left them empty.
 pub fn complete(status: &mut DrainPlanStatus) {
-    let Columns { phase, next_node } = status.columns.take().unwrap_or_default();
+    let Columns { phase, next_node, .. } = status.columns.take().unwrap_or_default();
     status.columns = Some(Columns {
         phase: phase.or_else(|| status.phase.map(|phase| format!("{phase:?}"))),
+        nodes: nodes(status),
         next_node: next_node.or_else(|| status.waiting_for.as_ref().map(|wait| wait.reason.clone())),
     });
 }
@@ -26,5 +27,16 @@ pub fn of(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Columns {
     let next_node = window.map(|at| instant(at.0));
     // The reason of that wait is NodeNotBack, also for a node that is back with a fault.
     let next_node = next_node.or_else(|| (!status.stopped_by.is_empty()).then(|| "NodeFailed".to_owned()));
-    Columns { phase, next_node }
+    Columns { phase, nodes: nodes(status), next_node }
+}
+
+/// Returns the progress, with the failed nodes of a run in progress. The phase of an ended run says that itself.
+fn nodes(status: &DrainPlanStatus) -> Option<String> {
+    let progress = status.progress.clone()?;
+    let failed = status.node_counts.as_ref().map_or(0, |counts| counts.failed);
+    Some(if failed > 0 && status.phase == Some(PlanPhase::Running) {
+        format!("{progress}, {failed} failed")
+    } else {
+        progress
+    })
 }

@@ -3,10 +3,10 @@
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 
-use super::{problems, summary};
+use super::{blockers, problems, summary};
 use crate::api::{
     DrainPlanStatus, NodeReason, NodeStatus, Outlook, PlanPhase, PlanWarning, StallReason, WaitingPod,
-    condition,
+    WarningReason, condition,
 };
 use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
@@ -63,7 +63,7 @@ pub fn of(
         window_open(draft, expected),
         nodes_healthy(draft),
         checks_passed(draft),
-        preflight_passed(draft, status),
+        preflight_passed(draft, status).or_else(|| rehearsal_failed(draft)),
     ];
     let conditions = conditions.into_iter().flatten().map(|new| {
         let status = if new.status { "True" } else { "False" };
@@ -299,6 +299,16 @@ fn preflight_passed(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<N
         ]);
     }
     Some(NewCondition { type_: condition::PREFLIGHT_PASSED, status: has_passed, reason, message })
+}
+
+/// `PreflightPassed` of a plan that waits. It is never True, because a rehearsal checks less than a preflight.
+fn rehearsal_failed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
+    let foreseen = &draft.notes.foreseen;
+    let failure =
+        foreseen.problems.iter().find(|it| it.has(WarningReason::NodesWouldBlock) && draft.is_waiting())?;
+    let message =
+        messages::blocked_by(&failure.summary, &blockers::foreseen_blockers(draft), foreseen.unexplained);
+    Some(NewCondition { type_: condition::PREFLIGHT_PASSED, status: false, reason: "NodesBlocked", message })
 }
 
 fn counts(status: &DrainPlanStatus) -> String {

@@ -18,6 +18,8 @@ use crate::planner::stored::seconds::as_stored;
 
 /// How many problems of nodes a status remembers, and how many others. Further ones get no message of their own.
 const MAX_PROBLEMS: usize = 30;
+/// How many of them may be causes of a rehearsal, so that a failure still has room.
+const MAX_CAUSES: usize = 10;
 /// A stall or a dead node that ends and returns within this time is no news.
 const FLAPPING: SignedDuration = SignedDuration::from_mins(30);
 /// After this time the same failure is news again: its cause may have ended and returned between two runs, or the message was lost.
@@ -337,7 +339,7 @@ fn about_next_run(status: &DrainPlanStatus) -> Vec<Candidate> {
         }
         let mut problems = vec![(String::new(), warning.reason.clone())];
         if warning.known_reason() == Some(WarningReason::NodesWouldBlock) {
-            problems.extend(would_block(status).map(|cause| (String::new(), cause)));
+            problems.extend(would_block(status).take(MAX_CAUSES).map(|cause| (String::new(), cause)));
             told.extend(status.problems().iter().filter(|it| it.is_foreseen_cause()).cloned());
         }
         let verb = if warning.is_of_rehearsal() {

@@ -172,7 +172,9 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         job_attempts: draft.state.job_attempts,
         yielded: draft.state.yielded.clone(),
         unanswered: draft.state.unanswered.clone(),
-        expected_end: expected.and_then(|course| course.ends_at).map(as_stored),
+        expected_end: expected
+            .and_then(|course| course.ends_at.filter(|_| course.blocked.is_empty()))
+            .map(as_stored),
         node_counts: Some(counts::nodes(draft)),
         budgets: counts::budgets(draft, ctx, &nodes),
         nodes,

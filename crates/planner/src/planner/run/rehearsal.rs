@@ -12,6 +12,7 @@ use crate::api::{
 };
 use crate::budget;
 use crate::cluster::{Node, Pod, Text};
+use crate::memory::ExpectedCourse;
 use crate::planner::cache::known_rehearsal::{KnownRehearsal, Obstacle};
 use crate::planner::cache::long_preflight::CheckedNode;
 use crate::planner::context::Context;
@@ -32,8 +33,9 @@ use crate::planner::{gates, messages};
 const AT_ONCE: usize = 50;
 const PAUSE: SignedDuration = SignedDuration::from_secs(10);
 const SHORT_PAUSE: SignedDuration = SignedDuration::from_millis(1);
-/// How many causes a status lists.
-const MAX_CAUSES: usize = 10;
+/// How many causes a status names, and how many of them it explains.
+const MAX_CAUSES: usize = 100;
+const MAX_EXPLAINED: usize = 10;
 /// The pauses of the kubelet before so many restarts add up to ten minutes.
 const LASTING_RESTARTS: i32 = 7;
 
@@ -70,15 +72,39 @@ pub fn foresee(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Foreseen {
 
     if !draft.is_waiting() {
         foreseen.impact.clear();
+    } else if !foreseen.problems.iter().any(|it| it.has(WarningReason::NodesWouldBlock)) {
+        add_simulated_failure(draft, ctx, &mut foreseen);
     }
     ctx.cache.rehearsals.insert(draft.uid().to_owned(), known);
     foreseen
+}
+
+/// Adds the failure that only the simulation of the whole run has found, such as a lack of room after the first nodes.
+fn add_simulated_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, foreseen: &mut Foreseen) {
+    let is_current = |course: &&ExpectedCourse| {
+        course.generation == draft.plan.metadata.generation && draft.state.started_at.is_none()
+    };
+    let Some(course) = ctx.memory.expected.get(draft.uid()).filter(is_current) else { return };
+    if course.blocked.is_empty() {
+        return;
+    }
+    let reason = WarningReason::NodesWouldBlock;
+    let summary = messages::would_be_blocked(course.blocked.len(), draft.pending_count());
+    let problem =
+        Problem::error(reason, messages::found_by_simulation(&course.blocked, draft.name())).titled(summary);
+    foreseen.warnings.push(problem.to_warning());
+    let explain = |cause: &Problem| Problem { message: messages::simulated_cause(cause), ..cause.clone() };
+    let causes = course.causes.iter().take(MAX_EXPLAINED).map(explain);
+    foreseen.problems.extend([problem].into_iter().chain(causes).map(|it| Problem { foreseen: true, ..it }));
+    foreseen.causes = course.causes.iter().take(MAX_CAUSES).map(messages::cause_of_problem).collect();
+    foreseen.unexplained = course.causes.len().saturating_sub(MAX_EXPLAINED);
 }
 
 fn as_written(status: &DrainPlanStatus) -> Foreseen {
     Foreseen {
         warnings: status.warnings.iter().filter(|warning| warning.is_of_rehearsal()).cloned().collect(),
         causes: status.would_block.clone(),
+        unexplained: status.would_block.len().saturating_sub(MAX_EXPLAINED),
         impact: status.impact.clone(),
         problems: status.problems().iter().filter(|problem| problem.foreseen).cloned().collect(),
     }
@@ -301,7 +327,7 @@ fn is_being_moved(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
 /// Returns the result of a pass over these nodes.
 fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, nodes: &[Text]) -> Foreseen {
     let (causes, mut blockers): (Vec<&str>, Vec<Problem>) = by_cause(&known.blocked).into_iter().unzip();
-    for (cause, blocker) in causes.iter().zip(&mut blockers).take(MAX_CAUSES) {
+    for (cause, blocker) in causes.iter().zip(&mut blockers).take(MAX_EXPLAINED) {
         let mut refused = RefusedLosses::default();
         let obstacles = known.blocked.values().flatten().filter(|obstacle| obstacle.cause == *cause);
         for pod in obstacles.flat_map(|obstacle| &obstacle.refused) {
@@ -311,6 +337,7 @@ fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, 
         messages::remedies::for_manager(draft.plan, blocker);
     }
     let mut foreseen = Foreseen {
+        unexplained: causes.len().saturating_sub(MAX_EXPLAINED),
         causes: causes.into_iter().take(MAX_CAUSES).map(str::to_owned).collect(),
         ..Foreseen::default()
     };
@@ -322,7 +349,7 @@ fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, 
             message: messages::with_causes(&summary, &blockers),
         });
         foreseen.problems.push(Problem::error(reason, "").titled(summary));
-        foreseen.problems.extend(blockers.into_iter().take(MAX_CAUSES));
+        foreseen.problems.extend(blockers.into_iter().take(MAX_EXPLAINED));
     }
     if known.unseen.is_empty() {
         known.inherited = Foreseen::default();

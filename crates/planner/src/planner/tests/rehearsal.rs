@@ -41,6 +41,56 @@ fn a_plan_that_would_work_has_no_warning() {
 }
 
 #[test]
+fn the_columns_and_conditions_name_each_budget_that_would_block() {
+    let mut world = blocked(&json!({}));
+    let failure = |world: &World| {
+        world.status("p").condition("PreflightPassed").map(|it| (it.status.clone(), it.message.clone()))
+    };
+    assert_eq!(world.status("p").blocked_on.as_deref(), Some("shop/db"));
+    assert_eq!(failure(&world), Some(("False".into(), "2 of 3 nodes would be blocked, by shop/db".into())));
+
+    for number in 0..104 {
+        world = world.service(&format!("app{number}"), &["c"], Some(("maxUnavailable", 0)));
+    }
+    world.wait(10);
+    world.run(None);
+    let status = world.status("p");
+    assert_eq!(status.blocked_on.as_deref(), Some("shop/db +104"));
+    assert_eq!((status.would_block.len(), status.problems.as_ref().unwrap().omitted), (100, 95));
+    assert_eq!(failure(&weekly(&json!({}))), None);
+}
+
+#[test]
+fn a_failure_that_only_the_simulation_finds_is_told_and_has_no_eta() {
+    let mut world =
+        weekly(&json!({"repeat": "Once", "nodes": {"when": null}, "afterDrain": {"reboot": "Always"}}));
+    let cause = crate::api::Problem::error("ReplacementPending", "").about(["shop/db".to_owned()]);
+    let failure = crate::memory::ExpectedCourse {
+        ends_at: Some(world.now),
+        blocked: vec!["c".into()],
+        causes: vec![cause],
+        generation: world.plans.readable[0].metadata.generation,
+        ..Default::default()
+    };
+    world.memory.expected.insert("uid-p".into(), failure);
+    world.run(None);
+    let status = world.status("p");
+    assert_eq!((status.blocked_on.as_deref(), &status.expected_end), (Some("shop/db"), &None));
+    assert_eq!(
+        status.condition("PreflightPassed").unwrap().message,
+        "1 of 3 nodes would be blocked, by shop/db"
+    );
+    assert!(warning(&world).contains("has not emptied c"), "{}", warning(&world));
+
+    world.edit_plan("p", |plan| plan.metadata.generation = Some(99));
+    world.run(None);
+    assert!(
+        world.status("p").condition("PreflightPassed").is_none(),
+        "the simulation was about another spec"
+    );
+}
+
+#[test]
 fn blocked_nodes_are_told_once_and_until_they_are_free() {
     let always =
         |repeat| json!({"repeat": repeat, "nodes": {"when": null}, "afterDrain": {"reboot": "Always"}});
@@ -54,8 +104,9 @@ fn blocked_nodes_are_told_once_and_until_they_are_free() {
                 && said.contains("maxUnavailable: 1"),
             "{said}"
         );
-        assert_eq!(world.status("p").blocked_on.as_deref(), Some("NodesWouldBlock"));
-        assert_eq!(world.status("p").conditions, weekly(&changes).status("p").conditions);
+        assert_eq!(world.status("p").blocked_on.as_deref(), Some("shop/db"));
+        let others = world.status("p").conditions.iter().filter(|it| it.type_ != "PreflightPassed");
+        assert!(others.eq(&weekly(&changes).status("p").conditions));
         let before = world.status_of("p");
         world.after(3600);
         assert_eq!((world.status_of("p"), world.chat.len(), world.changes.len()), (before, 1, 0));
@@ -90,7 +141,7 @@ fn a_run_is_rehearsed_with_autoscalers_at_their_minimum() {
     let world = with_minimum(2);
     let said = warning(&world);
     assert!(said.contains("PDB shop/web") && said.contains("is at its minimum"), "{said}");
-    assert_eq!(world.status("p").blocked_on.as_deref(), Some("NodesWouldBlock"));
+    assert_eq!(world.status("p").blocked_on.as_deref(), Some("shop/web"));
 }
 
 #[test]

@@ -39,6 +39,9 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
     let is_told = |it: &Problem| awaits_check && it.has(WarningReason::CheckCannotPass);
     let foreseen = draft.notes.foreseen.problems.iter();
     all.extend(foreseen.filter(|it| (shows_all || is_of_set_up(it)) && !is_told(it)).cloned());
+    if shows_all {
+        unlisted += draft.notes.foreseen.unexplained;
+    }
     failures::add_of_run(draft, ctx, status, &mut all);
     let dead = dead_nodes(draft, ctx, status, &all);
     let is_held_by_them = dead.is_some()
