@@ -175,7 +175,7 @@ fn operated(chance: &mut Chance, number: u64) -> WorkloadSetup {
     match chance.number(0, 4) {
         0 => {
             moves = MoveStrategy::ByHost;
-            workload.template.labels.push(("rook_cluster".to_owned(), "shop".to_owned()));
+            operators::give_to_rook(&mut workload);
             workload.replicas = chance.int(3, 6);
             workload.template.claims = 0;
             tie(&mut workload);

@@ -29,12 +29,23 @@ pub fn workload(chance: &mut Chance, number: u64) -> WorkloadSetup {
         MoveStrategy::WhenWhole => OwnerKind::Deployment,
         _ => OwnerKind::Custom { has_scale: false },
     };
+    if workload.kind == OwnerKind::Deployment {
+        give_to_rook(&mut workload);
+    }
     workload.template.ready = Delay::After(chance.millis(50, 4_000));
     workload.template.terminates = Delay::After(chance.millis(20, 2_000));
     workload.template.claims = u32::from(moves != MoveStrategy::AfterVolumes && chance.percent(50));
     let takes = if chance.percent(25) { Delay::Never } else { Delay::After(chance.millis(20, 5_000)) };
     workload.operator = Some(OperatorSetup { moves, takes });
     workload
+}
+
+/// Labels the pods as Rook does. Only a known operator is awaited for the pods of a Deployment, or for several tied pods.
+pub fn give_to_rook(workload: &mut WorkloadSetup) {
+    let label = ("rook_cluster".to_owned(), workload.namespace.clone());
+    if !workload.template.labels.contains(&label) {
+        workload.template.labels.push(label);
+    }
 }
 
 /// Whether the operator reacts and can move the pod: a role needs another pod for it.
