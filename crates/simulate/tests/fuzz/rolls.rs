@@ -132,6 +132,7 @@ impl Roll {
             "windows": [{"schedule": schedule, "duration": "3h"}],
             "pace": {"maxConcurrentNodes": self.pace},
             "timeouts": {"maintenance": "10m"},
+            "pods": {"rules": [{"podSelector": {"matchLabels": {"app": "web"}}, "allow": ["EmptyDir"]}]},
             "afterDrain": {"waitFor": "Replacement"},
         });
         let has_canary = self.chance.percent(40);
