@@ -47,6 +47,7 @@ impl Kind {
         node.labels = node.labels.with(key, needs_reboot.then_some("true"));
         if self != Self::OwnTool {
             node.annotations.insert(names::REBOOT_AGENT.into(), "".into());
+            node.annotated = true;
         }
     }
 

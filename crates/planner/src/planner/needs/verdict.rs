@@ -155,6 +155,7 @@ impl Judge<'_> {
         let wait = if has_returned { wait.max(SETTLING) } else { wait };
         // A run takes no node that seems to be created after its start.
         let ripe_at = if wait.is_zero() { watched.node.created } else { Some(after(since, wait)) };
+        let ripe_at = ripe_at.max(entry.and_then(|signal| self.settled_at(&watched.node, signal)));
         let mut verdict = Verdict {
             transition,
             is_timed,
@@ -170,6 +171,14 @@ impl Judge<'_> {
             Some(record) => self.after_last_result(verdict, record, is_fault),
             None => verdict,
         }
+    }
+
+    /// Returns from when on a label counts again, if the work of another plan may have removed its cause. drainplan's own labels never
+    /// outlast their cause, and a fault does not wait.
+    fn settled_at(&self, node: &Node, signal: &NodeSignal) -> Option<Timestamp> {
+        signal.label.as_ref().filter(|label| !label.starts_with(names::PREFIX))?;
+        let work = NodeRecord::on(node).ok()?.filter(|work| !self.digests.contains(&work.spec))?;
+        Some(after(work.finished_at?, SETTLING))
     }
 
     /// Returns the age of a need as the Node has it, so that neither a failure nor a new plan makes the need younger.

@@ -81,3 +81,21 @@ fn a_retry_is_done_without_a_reboot_only_if_the_failed_node_is_healthy() {
         assert_eq!((world.phase("retry"), world.cordoned("a")), (phase, gpus == 0));
     }
 }
+
+#[test]
+fn a_label_of_a_tool_has_time_to_go_after_the_reboot_by_another_plan() {
+    let mut world = fleet(&["a"], "Reboot", &json!({}));
+    world.add_label("a", "new-kernel", "true");
+    world.run(None);
+    world.maintain("a");
+    assert_eq!(world.phase("p"), PlanPhase::Completed);
+    let nodes = json!({"when": [{"label": "new-kernel"}]});
+    world.apply(
+        "weekly",
+        &json!({"repeat": "WhenNeeded", "nodes": nodes, "afterDrain": {"waitFor": "Reboot"}}),
+    );
+    world.after(120);
+    assert!(!world.cordoned("a"));
+    world.after(200);
+    assert!(world.cordoned("a"), "a label that stays counts");
+}
