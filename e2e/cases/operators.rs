@@ -315,7 +315,7 @@ async fn broker_operator_replaces_pods_one_by_one(env: CaseEnv) -> Result<()> {
 async fn waits_until_storage_is_clean(env: CaseEnv) -> Result<()> {
     const CLUSTERS: Custom = kind("files.example.dev", "Cluster", "clusters");
     let nodes = env.nodes(["a", "b"], 1).await?;
-    env.namespace.deployment("osd", 2, &Template::new()).await?;
+    env.namespace.deployment("osd", 2, &Template::new().label("rook_cluster", "files")).await?;
     env.namespace.all_ready("osd", 2).await?;
     let (clean, is_clean) = watch::channel(false);
     let operator =
