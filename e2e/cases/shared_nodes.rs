@@ -78,7 +78,8 @@ async fn only_a_retry_lifts_a_stop(env: CaseEnv) -> Result<()> {
     env.node_becomes(a, true, &left).await?;
 
     set_network_unavailable(&env, a, "False").await?;
-    let by_labels = json!({"nodes": {"names": null, "selector": {"matchLabels": {"due": a}}}});
+    let by_labels =
+        json!({"nodes": {"names": null, "selector": {"matchLabels": {"due": a}}, "whenCordoned": "Drain"}});
     let other = env.plan("other", maintaining(&nodes, "Reboot", &by_labels)).await?;
     boot(&env, a).await?;
     other.ends(PlanPhase::Completed, TIMEOUT).await?;
