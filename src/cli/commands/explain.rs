@@ -56,11 +56,11 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
         &settings,
         |explainer, pod| {
             if let Some(policy) = pod.node.as_ref().and_then(|node| policies.get(node)) {
-                return with_its_node(explainer, pod, policy, explainer.judge(pod, policy));
+                return explainer.judge_with_node(pod, policy);
             }
             let mut judgement = without_plan(&cluster, explainer, pod, knows_plans);
             judgement.wait.iter_mut().for_each(|wait| explainer.offer_help(pod, wait));
-            with_its_node(explainer, pod, &PodPolicy::default(), judgement)
+            judgement
         },
     );
     let exit = if report.is_blocked() { Exit::Blocked } else { Exit::Success };
@@ -80,17 +80,6 @@ pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome
         };
         pen.all(&report.problems) + &pods
     })
-}
-
-/// Holds a pod that could be evicted now, but whose node would never become empty.
-fn with_its_node(
-    explainer: &Explainer<'_>,
-    pod: &Pod,
-    policy: &PodPolicy,
-    mut judgement: Judgement,
-) -> Judgement {
-    judgement.wait = judgement.wait.or_else(|| explainer.held_by_ties(pod, policy));
-    judgement
 }
 
 /// Returns the worst that a plan says about the node itself.
@@ -115,8 +104,8 @@ fn plan_of<'p>(plans: &'p [DrainPlan], node: &Node) -> Option<&'p DrainPlan> {
 
 /// Judges a pod for a drain with unknown flags. A budget blocks each of them, so it says more than an emptyDir.
 fn without_plan(cluster: &Cluster, explainer: &Explainer<'_>, pod: &Pod, knows_plans: bool) -> Judgement {
-    let judgement =
-        explainer.judge(pod, &PodPolicy { unbudgeted: Some(Unbudgeted::AllAtOnce), ..PodPolicy::default() });
+    let judgement = explainer
+        .judge_with_node(pod, &PodPolicy { unbudgeted: Some(Unbudgeted::AllAtOnce), ..PodPolicy::default() });
     let is_by_flag = |wait: &Wait| match wait.reason {
         Reason::AwaitingCompletion => cluster.job_that_fails_with(pod).is_some(),
         reason => matches!(reason, Reason::LocalData | Reason::Unmanaged),
@@ -126,7 +115,7 @@ fn without_plan(cluster: &Cluster, explainer: &Explainer<'_>, pod: &Pod, knows_p
     }
     let command = PodPolicy { is_command: true, ..PodPolicy::default() };
     let with_flags = PodPolicy::allowing(&[Loss::EmptyDir, Loss::NodeData, Loss::Unmanaged]);
-    let forced = explainer.judge(pod, &PodPolicy { is_command: true, ..with_flags });
+    let forced = explainer.judge_with_node(pod, &PodPolicy { is_command: true, ..with_flags });
     let is_held = forced
         .wait
         .as_ref()

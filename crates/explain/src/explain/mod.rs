@@ -39,7 +39,7 @@ pub use judgement::{Judgement, Thresholds, Treatment, Wait};
 pub use losses::PodLoss;
 pub use moves::{UNBLOCK, policy_of_helper};
 pub use node_waits::Earlier;
-pub use rules::{completion_limit, has_operator_rule};
+pub use rules::{completion_limit, expects_operator, has_operator_rule};
 
 /// What no object of a cluster shows before a drain. Each answer that says "fine" names it.
 pub const NOT_FORESEEN: &str = "whether admission allows the evictions, evicted pods end, and their replacements are created and become Ready";

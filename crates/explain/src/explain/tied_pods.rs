@@ -1,15 +1,15 @@
 //! Nodes that can never be emptied, because more pods of one PDB can only return there than that PDB can spare.
 
-use std::sync::Arc;
+use std::collections::BTreeMap;
 
 use super::explainer::Explainer;
-use super::judgement::{Treatment, Wait};
-use super::rules::has_operator_rule;
+use super::judgement::{Judgement, Treatment, Wait};
+use super::rules::expects_operator;
 use crate::api::PodPolicy;
-use crate::cluster::{Pdb, Pod, RestartPolicy, System};
+use crate::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
 use crate::scheduler::is_tied_to;
 
-impl Explainer<'_> {
+impl<'a> Explainer<'a> {
     /// Returns how many pods a budget can do without when all are healthy; 0 if that is unknown.
     #[must_use]
     pub fn spare_pods(&self, budget: &Pdb) -> usize {
@@ -21,34 +21,48 @@ impl Explainer<'_> {
         usize::try_from(best.healthy.saturating_sub(best.required)).unwrap_or(0)
     }
 
-    /// Whether a known operator, or a rule, says that the PDB of a pod changes during the drain, or that the pod is moved.
+    /// Returns the pods of each PDB whose evictions would be in vain: a replacement waits for the node, and the PDB then holds the next pod.
     #[must_use]
-    pub fn expects_operator(&self, pod: &Pod, policy: &PodPolicy) -> bool {
-        System::adapts_budget_of(pod) || has_operator_rule(self.cluster(), pod, policy)
+    pub fn held_by_ties(&self, node: &Node, policy: &PodPolicy) -> Vec<(Vec<&'a Pod>, Wait)> {
+        let cluster = self.cluster();
+        let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<&Pod>)> = BTreeMap::new();
+        for pod in cluster.pods_on(&node.name) {
+            if pod.ready
+                && !pod.terminating()
+                && pod.restart_policy == RestartPolicy::Always
+                && is_tied_to(cluster, pod, node)
+                && let Some(budget) = cluster.budgets_of(pod).next()
+                && !expects_operator(cluster, pod, policy)
+                && self.treatment(pod, policy) == Treatment::Evict
+            {
+                by_budget.entry(budget.key()).or_insert((budget, Vec::new())).1.push(pod);
+            }
+        }
+        let held = |(budget, pods): (&Pdb, Vec<&'a Pod>)| {
+            let spare = self.spare_pods(budget);
+            let wait =
+                (0 < spare && spare < pods.len()).then(|| self.stranded(budget, &pods, spare, true))?;
+            Some((pods, wait))
+        };
+        by_budget.into_values().filter_map(held).collect()
     }
 
-    /// Returns why the eviction of a pod would be in vain: its replacement waits for the node, and then the PDB holds the next such pod.
+    /// Returns the wait of a pod that is among those of [`Self::held_by_ties`].
     #[must_use]
-    pub fn held_by_ties(&self, pod: &Pod, policy: &PodPolicy) -> Option<Wait> {
+    pub fn wait_for_ties(&self, pod: &Pod, policy: &PodPolicy) -> Option<Wait> {
         let cluster = self.cluster();
-        let node = cluster.node(pod.node.as_ref()?)?;
-        let budget = cluster.budgets_of(pod).next()?;
-        let is_tied = |other: &Pod| {
-            other.ready
-                && !other.terminating()
-                && other.restart_policy == RestartPolicy::Always
-                && is_tied_to(cluster, other, node)
-                && !self.expects_operator(other, policy)
-                && self.treatment(other, policy) == Treatment::Evict
-        };
-        if !is_tied(pod) {
-            return None;
+        let node = cluster.node(pod.node.as_ref()?).filter(|node| is_tied_to(cluster, pod, node))?;
+        let mut held = self.held_by_ties(node, policy).into_iter();
+        held.find_map(|(pods, wait)| pods.iter().any(|other| other.uid == pod.uid).then_some(wait))
+    }
+
+    /// Judges a pod as a part of its node: it also waits if it could be evicted now, but its node would never become empty.
+    #[must_use]
+    pub fn judge_with_node(&self, pod: &Pod, policy: &PodPolicy) -> Judgement {
+        let mut judgement = self.judge(pod, policy);
+        if judgement.wait.is_none() && !policy.deletes_pods {
+            judgement.wait = self.wait_for_ties(pod, policy);
         }
-        let siblings = cluster.pods_on(&node.name).map(Arc::as_ref);
-        let siblings =
-            siblings.filter(|other| other.namespace == pod.namespace && budget.selects(&other.labels));
-        let tied: Vec<&Pod> = siblings.filter(|other| is_tied(other)).collect();
-        let spare = self.spare_pods(budget);
-        (0 < spare && spare < tied.len()).then(|| self.stranded(budget, &tied, spare, true))
+        judgement
     }
 }

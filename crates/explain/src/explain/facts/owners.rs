@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::budget::{self, DesiredReplicas};
-use crate::cluster::{Cluster, OwnerRef, Pdb, Pod, Scale, Text, Workload};
+use crate::cluster::{Cluster, OwnerRef, Pdb, Pod, Scale, Text, Workload, WorkloadKind};
 use crate::explain::messages::{self, count};
 use crate::memory::Anomaly;
 
@@ -171,9 +171,11 @@ pub fn top<'a>(cluster: &'a Cluster, reference: &'a OwnerRef) -> (&'a OwnerRef, 
     }
 }
 
-/// The owner as people know it: `Deployment web` for each of its ReplicaSets.
+/// The owner as people know it: `Deployment web` or `Rollout web` for each of its ReplicaSets.
 pub fn top_name(cluster: &Cluster, owner: &OwnerRef) -> String {
-    let (top, _) = top(cluster, owner);
+    let (top, workload) = top(cluster, owner);
+    let set = workload.filter(|workload| workload.kind == WorkloadKind::ReplicaSet);
+    let top = set.and_then(|set| set.owner.as_deref()).unwrap_or(top);
     format!("{} {}", top.kind, top.name)
 }
 

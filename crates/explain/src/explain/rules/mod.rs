@@ -30,7 +30,8 @@ use case::Case;
 pub use never_allows::{blocks_at_minimum, counts_no_pod, never_allows, overlapping_budgets};
 pub use operators::after_timeout;
 pub use plan::{
-    DRAIN_LABEL, action, completion_limit, has_operator_rule, is_of_custom_daemon_set, losses_by, treatment,
+    DRAIN_LABEL, action, completion_limit, expects_operator, has_operator_rule, is_of_custom_daemon_set,
+    losses_by, treatment,
 };
 pub use restart::granted as granted_restart;
 pub use returns_to_node::SKIP;

@@ -48,6 +48,12 @@ pub fn has_operator_rule(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> bo
     rule_with_action(cluster, pod, policy).is_some_and(|rule| rule.action == Some(PodAction::AwaitOperator))
 }
 
+/// Whether a known operator, or a rule, says that the PDB of a pod changes during the drain, or that the pod is moved.
+#[must_use]
+pub fn expects_operator(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> bool {
+    System::adapts_budget_of(pod) || has_operator_rule(cluster, pod, policy)
+}
+
 /// Returns for how long a rule waits until a pod has finished, if the pod is evicted afterwards.
 #[must_use]
 pub fn completion_limit<'p>(cluster: &Cluster, pod: &Pod, policy: &'p PodPolicy) -> Option<&'p PlanDuration> {

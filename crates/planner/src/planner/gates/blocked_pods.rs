@@ -25,7 +25,7 @@ pub fn hold(
     let pods = judged.insert(judge::pods_of(node, ctx, draft));
     let unanswered = silent_operators::unanswered(draft, ctx, node, pods);
     let protected = protected(draft, ctx, pods);
-    stranded::mark_tied(draft, ctx, pods);
+    stranded::mark_tied(draft, ctx, node, pods);
     let single = single_instance(draft, ctx, pods);
     if let Some(message) = pods.blocked(&draft.policy).or(unanswered).or(protected).or(single) {
         return Some(blocked(ctx, message));

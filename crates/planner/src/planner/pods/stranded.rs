@@ -16,7 +16,7 @@ use super::moving_pods::nodes_afterwards;
 use crate::api::{OnNodeTimeout, Reason};
 use crate::budget;
 use crate::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
-use crate::explain::Wait;
+use crate::explain::{Wait, expects_operator};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
@@ -57,6 +57,7 @@ fn uses_budget(judged: &JudgedPod) -> bool {
     let is_next = judged.is_free()
         || judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingOrder);
     is_next
+        && !judged.never_clears()
         && judged.judgement.has_budget
         && judged.pod.ready
         && judged.pod.restart_policy == RestartPolicy::Always
@@ -80,7 +81,7 @@ fn crowded<'a>(
     let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<Arc<Pod>>)> = BTreeMap::new();
     for JudgedPod { pod, .. } in pods.to_evict().filter(|judged| uses_budget(judged)) {
         if let Some(budget) = ctx.cluster.budgets_of(pod).next()
-            && !(ctx.explainer.expects_operator(pod, &draft.policy) && is_tied_to(ctx.cluster, pod, node))
+            && !(expects_operator(ctx.cluster, pod, &draft.policy) && is_tied_to(ctx.cluster, pod, node))
         {
             by_budget.entry(budget.key()).or_insert((budget, Vec::new())).1.push(Arc::clone(pod));
         }
@@ -102,14 +103,13 @@ fn set_waits(pods: &mut EvictablePods, of: &[&Pod], wait: &Wait) {
 }
 
 /// Marks the pods of budgets that can never let a pending node become empty.
-pub fn mark_tied(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) {
-    if tries_anyway(draft, ctx) {
+pub fn mark_tied(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut EvictablePods) {
+    if tries_anyway(draft, ctx) || !pods.pods.iter().any(uses_budget) {
         return;
     }
-    for judged in pods.pods.iter_mut().filter(|judged| uses_budget(judged)) {
-        if let Some(wait) = ctx.explainer.held_by_ties(&judged.pod, &draft.policy) {
-            judged.set_wait(wait);
-        }
+    for (mut tied, wait) in ctx.explainer.held_by_ties(node, &draft.policy) {
+        tied.retain(|pod| pods.pods.iter().any(|judged| judged.pod.uid == pod.uid && uses_budget(judged)));
+        set_waits(pods, &tied, &wait);
     }
 }
 

@@ -2,20 +2,20 @@
 
 use super::remedies::{operator_name, wait_for};
 use crate::api::words::capitalized;
-use crate::api::{Outlook, PodAction, compose};
-use crate::cluster::System;
+use crate::api::{Outlook, compose};
 use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 use crate::explain::rules::budget_numbers::name;
 use crate::explain::rules::case::Case;
+use crate::explain::rules::plan::expects_operator;
 use crate::scheduler::is_tied_to;
 
 /// Explains the wait of a pod under such a budget.
 pub fn explain(case: &Case<'_, '_>) -> Option<Explanation> {
     let cluster = case.snapshot.cluster;
     let details = case.budget_by_numbers()?;
-    let is_expected = System::adapts_budget_of(case.pod) || case.action == PodAction::AwaitOperator;
-    let owner = details.budget.operator.as_deref().filter(|_| is_expected)?;
+    let owner =
+        details.budget.operator.as_deref().filter(|_| expects_operator(cluster, case.pod, case.policy))?;
     let node = cluster.node(case.pod.node.as_ref()?)?;
     let pending = &details.unhealthy.unschedulable;
     if pending.is_empty() || details.recovers() {
