@@ -89,6 +89,7 @@ async fn deletes_pods_at_the_deadline_where_allowed(env: CaseEnv) -> Result<()> 
     ensure!(left.len() == 2 && left.contains(&"LocalData"), "left are {left:?}");
     event(&events, "BudgetOverridden", "PDB queue allowed no eviction: expected 1, healthy 1, desired 1")
         .await?;
+    event(&events, "PodDeleted", "at the deadline").await?;
     let deleted = deletions(&env, &env.name)?;
     ensure!(
         deleted.len() == 1 && deleted.iter().all(|of| of.name.starts_with("queue-")),

@@ -109,7 +109,8 @@ struct Arguments {
     ///
     /// In between, the controller renews the Event so that it does not expire. PDBs get these Events even without a plan.
     ///
-    /// 0s switches off these Events, and the metrics drainplan_budget_problems and drainplan_budget_held_nodes.
+    /// 0s switches off these Events, the Events that announce a run to the teams, and the metrics drainplan_blocked_nodes,
+    /// drainplan_budget_problems and drainplan_budget_held_nodes.
     #[arg(long, value_name = "DURATION", default_value = "24h")]
     budget_events: DurationOrZero,
     /// Report what blocks the drains of other programs, such as kubectl drain, Karpenter or a cloud provider.

@@ -62,7 +62,7 @@ pub struct Unblocker {
     reconciler: Reconciler,
     observations: mpsc::Receiver<Observation>,
     worker: ApiWorker,
-    /// Tells the teams about restarts, until `events_end` is cancelled.
+    /// Tells the teams about moves and restarts, until `events_end` is cancelled.
     publisher: Publisher,
     events_end: CancellationToken,
     events_sent: JoinSet<()>,
@@ -329,7 +329,7 @@ impl Unblocker {
             _ => None,
         };
         let events = self.reconciler.conclude(outcome, self.now());
-        if let (Some(events), Some(News::Restarted(..))) = (events, &news) {
+        if let Some(events) = events {
             plan_events::publish(&self.publisher, self.cluster(), &mut EventCooldown::default(), events);
         }
         news

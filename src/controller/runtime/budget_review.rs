@@ -6,46 +6,48 @@
 //! different budgets begin at different times.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::time::Duration;
 
-use jiff::Timestamp;
-use kube::ResourceExt as _;
-
 use super::events::{RENEWAL, Series, hash};
-use crate::api::words::local_instant;
-use crate::api::{DrainPlan, EventReason, Finding};
+use crate::api::{EventReason, Finding, Reason};
 use crate::budget::scales_of;
-use crate::cluster::{BudgetKey, Cluster, OwnerRef, Pdb, Text};
+use crate::cluster::{BudgetKey, Cluster, OwnerRef, Text};
 use crate::explain::{BudgetProblem, Clock, Explainer, Thresholds};
 use crate::memory::Memory;
 use crate::other_drains::nodes_held_by;
-use crate::planner::{Calendar, PlanEvent, Severity, Subject, selects};
+use crate::planner::{PlanEvent, Severity, Subject};
 use crate::reconciler::Now;
 
-/// Time between two reviews of all budgets. A problem counts when two reviews in a row find it, because a rollout causes some
-/// for a moment.
-const PAUSE: Duration = Duration::from_mins(5);
+/// The time between two reviews grows with the number of budgets, within these limits. A problem counts when two reviews in a row find it.
+const PAUSE_PER_BUDGET: Duration = Duration::from_millis(40);
+const MIN_PAUSE: Duration = Duration::from_secs(20);
+const MAX_PAUSE: Duration = Duration::from_mins(5);
+/// For so long a problem has to last if a rollout may have caused it.
+const PATIENCE: Duration = Duration::from_mins(5);
 /// How many budgets one step checks. Decisions wait for it, about a millisecond.
 const STEP: usize = 50;
 /// How many events one review publishes or renews. That keeps those of 2,500 budgets alive, and leaves room in the queue for plans.
 const MAX_EVENTS: usize = 250;
 
-type Problems = BTreeMap<(BudgetKey, Finding), BudgetProblem>;
+/// Each problem with the time of the review that has first found it.
+type Problems = BTreeMap<(BudgetKey, Finding), (BudgetProblem, Duration)>;
+/// The nodes that each budget keeps from ever being drained, with the reason.
+type HeldNodes = BTreeMap<BudgetKey, BTreeMap<Text, Reason>>;
 
 /// A review of all budgets, in steps.
 pub struct BudgetReview {
     /// Time between two new events on a budget.
     interval: Duration,
-    started: Option<Now>,
+    /// When the present review has begun, and when the next one does.
+    started: Duration,
+    due: Duration,
     /// Budgets that this review has not checked yet.
     left: Vec<BudgetKey>,
     found: Problems,
-    /// How many nodes each budget of this review keeps from ever being drained.
-    held_nodes: BTreeMap<BudgetKey, usize>,
+    held_nodes: HeldNodes,
     /// The problems and the held nodes of the last review.
     last: Problems,
-    last_held: BTreeMap<BudgetKey, usize>,
+    last_held: HeldNodes,
     /// The last event of each budget that has a problem, by its uid.
     sent: BTreeMap<Text, Sent>,
 }
@@ -79,6 +81,8 @@ pub struct ReviewResult {
     pub problems: Vec<(BudgetKey, Finding)>,
     /// How many nodes a budget keeps from ever being drained, or from being replaced by Karpenter.
     pub held_nodes: Vec<(BudgetKey, usize)>,
+    /// How many nodes are held, by reason. Each node counts once.
+    pub blocked_nodes: BTreeMap<Reason, usize>,
     /// The events that are due now.
     pub events: Vec<DueEvent>,
 }
@@ -88,7 +92,8 @@ impl BudgetReview {
     pub fn every(interval: Duration) -> Option<Self> {
         (!interval.is_zero()).then(|| Self {
             interval,
-            started: None,
+            started: Duration::ZERO,
+            due: Duration::ZERO,
             left: Vec::new(),
             found: BTreeMap::new(),
             held_nodes: BTreeMap::new(),
@@ -98,20 +103,21 @@ impl BudgetReview {
         })
     }
 
-    /// Whether some budgets of the present review are not checked yet.
-    pub fn is_in_progress(&self) -> bool {
-        !self.left.is_empty()
+    /// Returns when the next step has work to do.
+    pub fn next_step(&self) -> Duration {
+        if self.left.is_empty() { self.due } else { self.started }
     }
 
     /// Checks the next budgets, if it is time.
-    pub fn step(&mut self, cluster: &Cluster, plans: &[Arc<DrainPlan>], now: Now) -> Reviewed {
+    pub fn step(&mut self, cluster: &Cluster, now: Now) -> Reviewed {
+        if now.steady < self.next_step() {
+            return Reviewed::default();
+        }
         if self.left.is_empty() {
-            let pause = PAUSE.min(self.interval / 4);
-            if self.started.is_some_and(|started| now.steady < started.steady + pause) {
-                return Reviewed::default();
-            }
-            self.started = Some(now);
             self.left = cluster.budgets().map(|budget| budget.key()).collect();
+            let pause = PAUSE_PER_BUDGET.saturating_mul(u32::try_from(self.left.len()).unwrap_or(u32::MAX));
+            self.started = now.steady;
+            self.due = now.steady + pause.clamp(MIN_PAUSE, MAX_PAUSE).min(self.interval / 4);
         }
         let memory = Memory::default();
         let thresholds = Thresholds::default();
@@ -128,30 +134,41 @@ impl BudgetReview {
             }
             for problem in explainer.problems(budget) {
                 if problem.finding.blocks_drains() {
-                    self.found.insert((key.clone(), problem.finding), problem);
+                    let id = (key.clone(), problem.finding);
+                    let since = self.last.get(&id).map_or(self.started, |(_, since)| *since);
+                    self.found.insert(id, (problem, since));
                 }
             }
             let held = nodes_held_by(cluster, &explainer, budget);
-            if held > 0 {
+            if !held.is_empty() {
                 self.held_nodes.insert(key, held);
             }
         }
-        Reviewed { scales, result: self.left.is_empty().then(|| self.complete(cluster, plans, now)) }
+        Reviewed { scales, result: self.left.is_empty().then(|| self.complete(cluster, now)) }
     }
 
-    fn complete(&mut self, cluster: &Cluster, plans: &[Arc<DrainPlan>], now: Now) -> ReviewResult {
-        let before = std::mem::replace(&mut self.last, std::mem::take(&mut self.found));
-        let mut lasting: Vec<_> = self.last.iter().filter(|(id, _)| before.contains_key(id)).collect();
+    fn complete(&mut self, cluster: &Cluster, now: Now) -> ReviewResult {
+        self.last = std::mem::take(&mut self.found);
+        let patience = PATIENCE.min(self.interval / 4);
+        let counts = |finding, since| {
+            since < self.started && (is_certain(finding) || since + patience <= self.started)
+        };
+        let mut lasting: Vec<_> =
+            self.last.iter().filter(|((_, finding), (_, since))| counts(*finding, *since)).collect();
         let problems = lasting.iter().map(|(id, _)| (*id).clone()).collect();
         // Of several problems of a budget, the worst one gets the event.
         lasting.dedup_by_key(|((budget, _), _)| budget.clone());
         let held_before = std::mem::replace(&mut self.last_held, std::mem::take(&mut self.held_nodes));
         let still_held = self.last_held.iter().filter(|(key, _)| held_before.contains_key(key));
-        let held_nodes = still_held.map(|(key, nodes)| (key.clone(), *nodes)).collect();
+        let held_nodes = still_held.clone().map(|(key, nodes)| (key.clone(), nodes.len())).collect();
+        let mut blocked_nodes = BTreeMap::from([(Reason::BudgetNeverAllows, 0)]);
+        for reason in still_held.flat_map(|(_, nodes)| nodes).collect::<BTreeMap<_, _>>().into_values() {
+            *blocked_nodes.entry(*reason).or_default() += 1;
+        }
         let sent_before = std::mem::take(&mut self.sent);
         let renewal = RENEWAL.min(self.interval / 2);
         let mut due = Vec::new();
-        for ((key, _), problem) in lasting {
+        for ((key, _), (problem, _)) in lasting {
             let Some(budget) = cluster.budget(key) else { continue };
             let sent = sent_before.get(&budget.uid).copied();
             let period = self.period(key, now);
@@ -162,15 +179,14 @@ impl BudgetReview {
         }
         // The events that would expire first are renewed first.
         due.sort_by_key(|(sent, ..)| sent.map(|sent| sent.at));
-        let windows = next_windows(plans, now.wall);
         let mut events = Vec::new();
         for (sent, period, budget, problem) in due.into_iter().take(MAX_EVENTS) {
-            let event = event(&budget.key(), problem, &next_drain(cluster, budget, &windows));
+            let event = event(&budget.key(), problem);
             let series = Series::next(&(&budget.uid, period, &event.note), sent.map(|sent| sent.series));
             self.sent.insert(budget.uid.clone(), Sent { at: now.steady, period, series });
             events.push(DueEvent { event, series });
         }
-        ReviewResult { problems, held_nodes, events }
+        ReviewResult { problems, held_nodes, blocked_nodes, events }
     }
 
     /// Returns the number of the interval that a budget is in.
@@ -181,42 +197,19 @@ impl BudgetReview {
     }
 }
 
-/// Returns when the next window of each plan opens, the earliest first.
-fn next_windows(plans: &[Arc<DrainPlan>], now: Timestamp) -> Vec<(Timestamp, &DrainPlan)> {
-    let mut windows = Vec::new();
-    for plan in plans {
-        if plan.has_ended() || plan.spec.suspend || plan.spec.preflight_only || plan.spec.windows.is_empty() {
-            continue;
-        }
-        if let Some(opens) = Calendar::of(&plan.spec).ok().and_then(|calendar| calendar.around(now).1?.opens)
-        {
-            windows.push((opens, &**plan));
-        }
-    }
-    windows.sort_by_key(|(opens, _)| *opens);
-    windows
+/// Whether a finding follows from the configuration alone. A rollout causes the others for a moment.
+fn is_certain(finding: Finding) -> bool {
+    matches!(finding, Finding::NeverAllows | Finding::Overlaps)
 }
 
-/// Returns a sentence about the first window of a plan that selects a node with a pod of the budget, or nothing.
-fn next_drain(cluster: &Cluster, budget: &Pdb, windows: &[(Timestamp, &DrainPlan)]) -> String {
-    for (opens, plan) in windows {
-        let mut nodes = cluster.pods_selected_by(budget).filter_map(|pod| cluster.node(pod.node.as_ref()?));
-        if nodes.any(|node| selects(&plan.spec.nodes, node)) {
-            let opens = local_instant(*opens, plan.spec.time_zone().as_ref());
-            return format!(" The next window of plan {} opens at {opens}.", plan.name_any());
-        }
-    }
-    String::new()
-}
-
-fn event(budget: &BudgetKey, problem: &BudgetProblem, next_drain: &str) -> PlanEvent {
+fn event(budget: &BudgetKey, problem: &BudgetProblem) -> PlanEvent {
     PlanEvent {
         subject: Subject::Budget { namespace: budget.namespace.to_string(), name: budget.name.to_string() },
         severity: Severity::Warning,
         reason: EventReason::WouldBlockDrain.as_str(),
         action: "Review",
         note: format!(
-            "The next drain will wait for PDB {}/{}.{next_drain} {} To correct it: {}",
+            "PDB {}/{} would block a drain. {} To correct it: {}",
             budget.namespace, budget.name, problem.message, problem.remedy
         ),
     }
@@ -273,18 +266,15 @@ mod tests {
     }
 
     #[test]
-    fn names_the_next_window_of_a_plan_for_the_nodes_of_the_budget() {
-        let mut cluster = cluster(0);
-        cluster.apply_node(crate::cluster::Node::from_json(r#"{"metadata": {"name": "n"}}"#).unwrap());
-        let plans = [("other", "0 22 * * FRI"), ("n", "0 22 * * SAT")].map(|(name, schedule)| {
-            let window = json!({"schedule": schedule, "duration": "8h", "timeZone": "Europe/Berlin"});
-            let plan = json!({"metadata": {"name": name}, "spec": {"nodes": {"names": [name]}, "windows": [window]}});
-            serde_json::from_value(plan).unwrap()
-        });
+    fn a_budget_that_never_allows_an_eviction_has_its_event_within_a_minute() {
         let mut review = BudgetReview::every(DAY).unwrap();
-        review.step(&cluster, &plans, at(Duration::ZERO));
-        let note = &review.step(&cluster, &plans, at(PAUSE)).result.unwrap().events[0].event.note;
-        assert!(note.contains("The next window of plan n opens at 2027-01-16 22:00 CET."), "{note}");
+        review.step(&cluster(1), at(Duration::ZERO));
+        let bad = cluster(0);
+        let mut next = || review.step(&bad, at(review.next_step())).result.unwrap();
+        assert!(next().events.is_empty());
+        let result = next();
+        assert_eq!((result.events.len(), result.blocked_nodes), (1, [(Reason::BudgetNeverAllows, 1)].into()));
+        assert!(review.started < Duration::from_mins(1));
     }
 
     #[test]
@@ -293,11 +283,11 @@ mod tests {
         let bad = cluster(0);
         let good = cluster(1);
         let mut problems = |cluster: &Cluster, minutes: u64| {
-            let result = review.step(cluster, &[], at(Duration::from_mins(minutes))).result;
+            let result = review.step(cluster, at(Duration::from_mins(minutes))).result;
             result.map(|result| result.problems.into_iter().map(|(_, finding)| finding).collect::<Vec<_>>())
         };
         assert_eq!(problems(&bad, 0), Some(vec![]));
-        assert_eq!(problems(&bad, 4), None, "too early for the next review");
+        assert_eq!(problems(&bad, 0), None, "too early for the next review");
         assert_eq!(problems(&bad, 5), Some(vec![Finding::NeverAllows]));
         assert_eq!(problems(&good, 10), Some(vec![]));
         assert_eq!(problems(&bad, 15), Some(vec![]));
@@ -307,7 +297,7 @@ mod tests {
     fn counts_the_nodes_that_a_budget_holds_for_ever() {
         let mut review = BudgetReview::every(DAY).unwrap();
         let mut held = |cluster: &Cluster, minutes: u64| {
-            let result = review.step(cluster, &[], at(Duration::from_mins(minutes))).result.unwrap();
+            let result = review.step(cluster, at(Duration::from_mins(minutes))).result.unwrap();
             result
                 .held_nodes
                 .into_iter()
@@ -322,7 +312,7 @@ mod tests {
     /// Returns the events of a whole review.
     fn events_at(review: &mut BudgetReview, cluster: &Cluster, minute: u64) -> Vec<DueEvent> {
         let mut steps =
-            std::iter::repeat_with(|| review.step(cluster, &[], at(Duration::from_mins(minute))).result);
+            std::iter::repeat_with(|| review.step(cluster, at(Duration::from_mins(minute))).result);
         steps.by_ref().take(100).flatten().next().unwrap().events
     }
 
@@ -383,9 +373,9 @@ mod tests {
         }
         let mut review = BudgetReview::every(DAY).unwrap();
         let steps =
-            (0..10).take_while(|_| review.step(&cluster, &[], at(Duration::ZERO)).result.is_none()).count();
+            (0..10).take_while(|_| review.step(&cluster, at(Duration::ZERO)).result.is_none()).count();
         assert_eq!(steps, 2);
-        assert!(!review.is_in_progress());
+        assert!(review.left.is_empty());
     }
 
     #[test]

@@ -324,6 +324,9 @@ impl MainLoop {
         }
         let now = self.now();
         self.reporter.step_budget_review(&mut self.reconciler, now);
+        if !self.is_read_only {
+            self.reporter.step_announcements(&mut self.reconciler, now);
+        }
         self.reporter.step_other_drains(&mut self.reconciler, now);
         self.reporter.look_for_unplanned_nodes(&self.reconciler, now);
     }

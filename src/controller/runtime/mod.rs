@@ -4,6 +4,7 @@
 //! sends its requests as long as the process has the [`leadership`]. Events, forecasts and the conditions of nodes follow
 //! each decision.
 
+mod announcements;
 pub(super) mod api_worker;
 mod budget_review;
 pub(super) mod chat;

@@ -50,7 +50,13 @@ pub fn publish(
         }
         let regarding = match &event.subject {
             Subject::Plan => plan.as_ref().map(|plan| plan.object_ref(&())),
-            Subject::Node { .. } => reference_to(cluster, &event.subject),
+            Subject::Node { .. } | Subject::Workload { .. } => reference_to(cluster, &event.subject),
+            // A pod without a grace period is gone before the answer to its deletion arrives.
+            Subject::Pod { namespace, name } if event.action == "Delete" => {
+                let gone =
+                    || ObjectReference { uid: None, ..reference("v1", "Pod", Some(namespace), name, "") };
+                Some(reference_to(cluster, &event.subject).unwrap_or_else(gone))
+            }
             // A wait is told again and again, but each deletion is news.
             _ if event.action == "Delete" => reference_to(cluster, &event.subject),
             Subject::Pod { .. } | Subject::Budget { .. } => reference_to(cluster, &event.subject)
@@ -62,11 +68,14 @@ pub fn publish(
     }
 }
 
-/// Returns the reference to a node, or to a pod or a budget that exists.
+/// Returns the reference to a node or a workload, or to a pod or a budget that exists.
 pub fn reference_to(cluster: &Cluster, subject: &Subject) -> Option<ObjectReference> {
     Some(match subject {
         Subject::Plan => return None,
         Subject::Node { name, uid } => reference("v1", "Node", None, name, uid),
+        Subject::Workload { namespace, owner } => {
+            reference(&owner.api_version, &owner.kind, Some(namespace), &owner.name, &owner.uid)
+        }
         Subject::Pod { namespace, name } => {
             let key = PodKey { namespace: namespace.as_str().into(), name: name.as_str().into() };
             reference("v1", "Pod", Some(namespace), name, &cluster.pod(&key)?.uid)
@@ -94,8 +103,8 @@ pub fn publish_not_run(publisher: &Publisher, plan: &DrainPlan) {
     publisher.publish(plan.object_ref(&()), event);
 }
 
-/// Publishes or renews an event about a lasting problem of a budget.
-pub fn renew_on_budget(publisher: &Publisher, cluster: &Cluster, event: PlanEvent, series: Series) {
+/// Publishes or renews an event about a lasting state of a budget or a workload.
+pub fn renew(publisher: &Publisher, cluster: &Cluster, event: PlanEvent, series: Series) {
     if let Some(regarding) = reference_to(cluster, &event.subject) {
         publisher.renew(regarding, event, series);
     }

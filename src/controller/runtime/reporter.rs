@@ -6,6 +6,7 @@ use foldhash::HashSet;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
+use super::announcements::Announcer;
 use super::budget_review::{BudgetReview, DueEvent};
 use super::chat::Notifier;
 use super::chat::message::ChatMessage;
@@ -28,6 +29,7 @@ pub struct Reporter {
     reported: HashSet<(String, String)>,
     /// `None` when it is switched off.
     budget_review: Option<BudgetReview>,
+    announcer: Announcer,
     /// `None` when it is switched off.
     other_drains: Option<(Survey, Told, Notifier)>,
     /// `None` when no plan for reboots is required.
@@ -48,6 +50,7 @@ impl Reporter {
             event_cooldown: EventCooldown::default(),
             reported: HashSet::default(),
             budget_review: None,
+            announcer: Announcer::default(),
             other_drains: None,
             missing_plan: None,
             counted_at: None,
@@ -94,17 +97,28 @@ impl Reporter {
     /// Checks some more budgets for problems that would block the next drain.
     pub fn step_budget_review(&mut self, reconciler: &mut Reconciler, now: Now) {
         let Some(review) = &mut self.budget_review else { return };
-        let reviewed = review.step(reconciler.cluster(), &reconciler.plans().view().readable, now);
-        if review.is_in_progress() {
-            reconciler.decide_soon(now);
-        }
+        let reviewed = review.step(reconciler.cluster(), now);
+        reconciler.decide_by(review.next_step(), now);
         reconciler.read_scales(reviewed.scales, now);
         if let Some(result) = reviewed.result {
             self.metrics.set_budget_problems(result.problems);
-            self.metrics.set_held_nodes(result.held_nodes);
+            self.metrics.set_held_nodes(result.held_nodes, result.blocked_nodes);
             for DueEvent { event, series } in result.events {
-                plan_events::renew_on_budget(&self.publisher, reconciler.cluster(), event, series);
+                plan_events::renew(&self.publisher, reconciler.cluster(), event, series);
             }
+        }
+    }
+
+    /// Tells the teams about coming runs, unless the Events about budgets are switched off.
+    pub fn step_announcements(&mut self, reconciler: &mut Reconciler, now: Now) {
+        if self.budget_review.is_none() {
+            return;
+        }
+        for (event, series) in self.announcer.step(reconciler, now) {
+            plan_events::renew(&self.publisher, reconciler.cluster(), event, series);
+        }
+        if let Some(at) = self.announcer.next_step() {
+            reconciler.decide_by(at, now);
         }
     }
 

@@ -43,6 +43,10 @@ reasons! {
         DeletingPods,
         /// Warning, on the plan and the PDB. The plan has deleted a pod although the PDB allowed no eviction.
         BudgetOverridden,
+        /// Warning, on the pod. The plan has deleted the pod at the deadline of its node.
+        PodDeleted,
+        /// On a workload. The Event says when the next run of a plan begins, and what that run does to the pods. It is a Warning if the pods block the run, are restarted or are deleted.
+        DrainAnnounced,
         /// Normal, on the pod and its plan. The pod has left its ReplicaSet, so that its replacement starts first.
         PodMoving,
         /// Warning after a failure, and else Normal, on the pod and its plan. The move has ended, and the pod stays on its node.

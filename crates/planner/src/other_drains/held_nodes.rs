@@ -1,27 +1,25 @@
 //! The nodes that nobody can drain because of one budget.
 
-use foldhash::HashSet;
+use std::collections::BTreeMap;
 
 use super::drainer;
-use crate::api::Outlook;
+use crate::api::{Outlook, Reason};
 use crate::budget::holds_for_karpenter;
 use crate::cluster::{Cluster, Pdb, Text};
 use crate::explain::Explainer;
 
-/// Returns how many nodes a budget keeps from ever being drained, or from being replaced by Karpenter, whether they are marked or not.
+/// Returns the nodes that a budget keeps from ever being drained, or from being replaced by Karpenter, whether they are marked or not.
 #[must_use]
-pub fn nodes_held_by(cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) -> usize {
-    if budget.status.disruptions_allowed > 0
-        && !cluster.pods_selected_by(budget).any(|pod| cluster.budgets_of(pod).nth(1).is_some())
-    {
-        return 0;
-    }
+pub fn nodes_held_by(cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) -> BTreeMap<Text, Reason> {
+    let is_open = budget.status.disruptions_allowed > 0
+        && !cluster.pods_selected_by(budget).any(|pod| cluster.budgets_of(pod).nth(1).is_some());
     let policy = drainer::policy();
-    let mut held: HashSet<&Text> = HashSet::default();
+    let mut held = BTreeMap::new();
     for pod in cluster.pods_selected_by(budget) {
-        let Some(node) = &pod.node else { continue };
         // One pod is enough to hold a node, and each judgement takes time.
-        if held.contains(&node) {
+        let Some(node) = pod.node.as_ref().filter(|node| !held.contains_key(*node)) else { continue };
+        if is_open {
+            held.extend(explainer.wait_for_ties(pod, &policy).map(|wait| (node.clone(), wait.reason)));
             continue;
         }
         let judgement = explainer.judge(pod, &policy);
@@ -31,8 +29,8 @@ pub fn nodes_held_by(cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb)
             && cluster.node(node).is_some_and(|node| node.is_of_karpenter())
             && holds_for_karpenter(cluster, pod);
         if wait.reason.is_about_budgets() && (wait.outlook == Outlook::NeverClears || is_untouched) {
-            held.insert(node);
+            held.insert(node.clone(), wait.reason);
         }
     }
-    held.len()
+    held
 }

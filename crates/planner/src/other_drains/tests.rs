@@ -203,6 +203,6 @@ fn the_budget_of_an_operator_holds_only_the_nodes_of_karpenter() {
             (Memory::default(), Clock::new(fleet.clock().wall), Thresholds::default());
         let explainer = Explainer::new(&fleet.cluster, &memory, &clock, &thresholds);
         let budget = fleet.cluster.budgets().next().unwrap();
-        assert_eq!(super::nodes_held_by(&fleet.cluster, &explainer, budget), held, "{labels}");
+        assert_eq!(super::nodes_held_by(&fleet.cluster, &explainer, budget).len(), held, "{labels}");
     }
 }

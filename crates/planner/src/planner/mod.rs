@@ -55,6 +55,7 @@ pub(crate) use messages::{budget_blocks, led_by};
 pub use moves::surge::{Moves, decide as decide_moves, preview as preview_moves};
 pub use needs::claimant::Claimant;
 pub use needs::selection::{selects, shows};
+pub use pods::impact::announcement::{Announcement, RunTime};
 pub use pods::impact::problems as impact_as_problems;
 pub use pods::impact::without_room as drains_without_room;
 pub use pods::impact::workload_name;

@@ -92,6 +92,11 @@ impl Reconciler {
         &self.memory
     }
 
+    #[must_use]
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
     /// Returns the observed plans.
     #[must_use]
     pub fn plans(&self) -> &PlanStore {

@@ -13,6 +13,7 @@ mod tests;
 pub use labels::{EventResult, EvictionCause, PLAN_KIND, WriteResult, watched_kinds};
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, PoisonError};
@@ -28,7 +29,7 @@ use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::metrics::info::Info;
 use prometheus_client::registry::{Registry, Unit};
 
-use crate::api::{DrainPlan, Finding};
+use crate::api::{DrainPlan, Finding, Reason};
 use crate::cluster::{BudgetKey, Cluster};
 use crate::other_drains::Stuck;
 use crate::planner::{CordonedNode, MoveStep, Unplanned, Waits};
@@ -265,9 +266,9 @@ impl Metrics {
         self.plans.set_budget_problems(problems);
     }
 
-    /// Replaces the numbers of nodes that budgets keep from ever being drained.
-    pub fn set_held_nodes(&self, held: Vec<(BudgetKey, usize)>) {
-        self.plans.set_held_nodes(held);
+    /// Replaces the numbers of nodes that budgets keep from ever being drained, by budget and by reason.
+    pub fn set_held_nodes(&self, held: Vec<(BudgetKey, usize)>, by_reason: BTreeMap<Reason, usize>) {
+        self.plans.set_held_nodes(held, by_reason);
     }
 
     /// Replaces the waits in drains that others perform.

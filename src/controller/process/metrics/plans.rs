@@ -49,6 +49,7 @@ pub struct PlanSeries {
     plans: Arc<Mutex<Vec<PlanSample>>>,
     budget_problems: Arc<Mutex<Vec<(BudgetKey, Finding)>>>,
     held_nodes: Arc<Mutex<Vec<(BudgetKey, usize)>>>,
+    blocked_nodes: Arc<Mutex<BTreeMap<Reason, usize>>>,
     other_drains: Arc<Mutex<Vec<Stuck>>>,
     cordoned: Arc<Mutex<Vec<CordonedNode>>>,
     pub(super) nodes: Arc<Mutex<Nodes>>,
@@ -91,7 +92,8 @@ impl PlanSeries {
     }
 
     /// Keeps the budgets that hold the most nodes; see [`super::Metrics::set_held_nodes`].
-    pub fn set_held_nodes(&self, mut held: Vec<(BudgetKey, usize)>) {
+    pub fn set_held_nodes(&self, mut held: Vec<(BudgetKey, usize)>, by_reason: BTreeMap<Reason, usize>) {
+        *self.blocked_nodes.lock().unwrap_or_else(PoisonError::into_inner) = by_reason;
         held.sort_by_key(|(_, nodes)| std::cmp::Reverse(*nodes));
         held.truncate(MAX_BUDGETS);
         *self.held_nodes.lock().unwrap_or_else(PoisonError::into_inner) = held;
@@ -113,7 +115,7 @@ impl PlanSeries {
         if !is_leader {
             self.plans.lock().unwrap_or_else(PoisonError::into_inner).clear();
             self.set_budget_problems(Vec::new());
-            self.set_held_nodes(Vec::new());
+            self.set_held_nodes(Vec::new(), BTreeMap::new());
             self.set_other_drains(Vec::new());
         }
     }
@@ -137,6 +139,7 @@ impl PlanSeries {
         encode_oldest(plans, others, now, encoder)?;
         encode_budgets(plans, others, now, encoder)?;
         encode_held_nodes(&self.held_nodes.lock().unwrap_or_else(PoisonError::into_inner), encoder)?;
+        encode_blocked_nodes(&self.blocked_nodes.lock().unwrap_or_else(PoisonError::into_inner), encoder)?;
         let problems = self.budget_problems.lock().unwrap_or_else(PoisonError::into_inner);
         encode_budget_problems(&problems, encoder)
     }
@@ -336,6 +339,18 @@ fn encode_held_nodes(
     for (budget, nodes) in held {
         let labels = [("namespace", &*budget.namespace), ("budget", &*budget.name)];
         gauge(*nodes).encode(family.encode_family(&labels)?)?;
+    }
+    Ok(())
+}
+
+fn encode_blocked_nodes(
+    nodes: &BTreeMap<Reason, usize>,
+    encoder: &mut DescriptorEncoder<'_>,
+) -> Result<(), fmt::Error> {
+    let help = "The number of nodes that no drain could empty today because of a PDB. Each node counts for one reason.";
+    let mut family = encoder.encode_descriptor("blocked_nodes", help, None, MetricType::Gauge)?;
+    for (reason, nodes) in nodes {
+        gauge(*nodes).encode(family.encode_family(&[("reason", reason.as_str())])?)?;
     }
     Ok(())
 }

@@ -1,5 +1,7 @@
 //! Events about plans, nodes, pods and budgets.
 
+use crate::cluster::OwnerRef;
+
 /// An event to publish.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PlanEvent {
@@ -29,6 +31,10 @@ pub enum Subject {
     Budget {
         namespace: String,
         name: String,
+    },
+    Workload {
+        namespace: String,
+        owner: OwnerRef,
     },
 }
 

@@ -26,6 +26,10 @@ pub enum Outage {
 }
 
 impl Outage {
+    pub fn cause(self) -> &'static str {
+        self.words().0
+    }
+
     /// Returns the cause in words, and what avoids it.
     fn words(self) -> (&'static str, &'static str) {
         const PACE: &str = "give the replicas a PDB, or set pods.unbudgeted: OneAtATime in a plan";

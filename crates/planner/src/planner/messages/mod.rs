@@ -1,6 +1,7 @@
 //! Sentences about nodes and plans, made from plain values. Those about pods come from `explain`.
 
 mod checks_and_jobs;
+pub mod fates;
 pub mod impact;
 mod karpenter;
 pub mod losses;

@@ -53,6 +53,19 @@ pub fn deletions(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<PodDeletion> {
 
 fn deletion(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text, judged: &JudgedPod) -> PodDeletion {
     let pod = &judged.pod;
+    let mut events = overridden_budgets(draft, ctx, node, pod, judged.judgement.verdict.code);
+    events.push(PlanEvent {
+        subject: Subject::Pod { namespace: pod.namespace.to_string(), name: pod.name.to_string() },
+        severity: Severity::Warning,
+        reason: EventReason::PodDeleted.as_str(),
+        action: "Delete",
+        note: format!(
+            "plan {} has deleted pod {}/{}, because it was still on node {node} at the deadline (onNodeTimeout: DeletePods)",
+            draft.name(),
+            pod.namespace,
+            pod.name
+        ),
+    });
     PodDeletion {
         pod: pod.key(),
         uid: pod.uid.clone(),
@@ -61,7 +74,7 @@ fn deletion(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text, judged: &Judg
         owner: None,
         quorums: ctx.explainer.quorums_at_deadline(pod, draft.state.started_at),
         is_restart: false,
-        events: overridden_budgets(draft, ctx, node, pod, judged.judgement.verdict.code),
+        events,
     }
 }
 

@@ -54,7 +54,7 @@ fn registered() -> BTreeMap<String, Described> {
     std::sync::Arc::make_mut(&mut plan).status.as_mut().unwrap().needs = Some(crate::api::Needs::default());
     metrics.set_plans(vec![plan, super::of_nodes::rebooting()], &HashMap::from_iter([("uid-a", &waits)]));
     let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
-    metrics.set_held_nodes(vec![(budget.clone(), 1)]);
+    metrics.set_held_nodes(vec![(budget.clone(), 1)], [(crate::api::Reason::BudgetNeverAllows, 1)].into());
     metrics.set_budget_problems(vec![(budget, Finding::NeverAllows)]);
     metrics.set_cordoned(vec![CordonedNode {
         name: "a".into(),

@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::api::{DrainPlanSpec, Loss, NodeSignal, Outlook, PodPolicy, Reason};
-use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy};
-use crate::explain::{Explainer, PodLoss, Treatment, completion_limit, losses, restart_cost};
+use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy, System};
+use crate::explain::{
+    Explainer, PodLoss, Treatment, completion_limit, expects_operator, losses, restart_cost,
+};
 use crate::planner::decision::input::Settings;
 use crate::planner::pods::moving_pods::nodes_afterwards;
 use crate::planner::pods::stranded::MAX_NODES;
@@ -127,7 +129,10 @@ impl Drain<'_, '_> {
     }
 
     /// Whether a pod that runs to completion is likely to be stopped before its end. One that has outlasted the wait of its rule is.
-    pub fn cuts_off(&self, pod: &Pod) -> bool {
+    pub fn loses_work(&self, pod: &Pod) -> bool {
+        if !has_own_work(pod) {
+            return false;
+        }
         let Some(limit) = completion_limit(self.cluster, pod, &self.policy) else { return self.evicts(pod) };
         let age = self.explainer.now().as_second() - i64::from(pod.running.since);
         age >= limit.value().as_secs() && self.explainer.refused_losses(pod, &self.policy).is_empty()
@@ -167,8 +172,9 @@ impl Drain<'_, '_> {
     pub fn stranded_budgets(&self) -> Vec<String> {
         let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<&Pod>)> = BTreeMap::new();
         for pod in self.running_pods().filter(|pod| pod.ready && self.evicts(pod)) {
-            // An operator may change its budget during the drain.
-            if let Some(budget) = self.cluster.budgets_of(pod).find(|budget| budget.operator.is_none()) {
+            if let Some(budget) = self.cluster.budgets_of(pod).next()
+                && !expects_operator(self.cluster, pod, &self.policy)
+            {
                 by_budget.entry(budget.key()).or_insert((budget, Vec::new())).1.push(pod);
             }
         }
@@ -203,4 +209,14 @@ impl Drain<'_, '_> {
         }
         Some(candidates)
     }
+}
+
+/// Whether a pod runs to completion, so that an eviction loses what it has done.
+pub fn has_own_work(pod: &Pod) -> bool {
+    pod.restart_policy != RestartPolicy::Always && !is_hook_of_chart(pod) && !System::runs(pod)
+}
+
+/// Whether the pod applies the chart's plan. It still runs during the first rehearsal of that plan, and ends seconds later.
+pub fn is_hook_of_chart(pod: &Pod) -> bool {
+    pod.labels.get("app.kubernetes.io/name").is_some_and(|name| &**name == "drainplan-reboot-plan")
 }

@@ -1,11 +1,14 @@
 //! What a run costs even if it succeeds. Preflight, rehearsal, forecast and `drain --dry-run` all ask [`of_node`].
 
+pub mod announcement;
 mod drain;
+mod fates;
 mod outage;
 
 use jiff::Timestamp;
 
 use self::drain::Drain;
+pub use self::drain::{has_own_work, is_hook_of_chart};
 use crate::api::{DrainPlanSpec, Problem, WaitFor};
 use crate::cluster::{Cluster, Node, Pod, RestartPolicy, System, Text};
 use crate::explain::{Clock, Explainer, PodLoss};
@@ -93,7 +96,7 @@ pub fn of_node(
             }
         }
         if pod.restart_policy != RestartPolicy::Always {
-            if has_own_work(pod) && drain.cuts_off(pod) {
+            if drain.loses_work(pod) {
                 impact.lost_work.insert(workload_name(cluster, pod));
             }
         } else if let Some(why) = outage::of(&drain, pod) {
@@ -142,16 +145,6 @@ fn is_under_check(cluster: &Cluster, spec: &DrainPlanSpec, pod: &Pod) -> bool {
                 && it.namespace.as_ref().is_none_or(|namespace| **namespace == *pod.namespace)
                 && it.name.as_ref().is_none_or(|name| **name == *owner.name)
         })
-}
-
-/// Whether a pod runs to completion, so that an eviction loses what it has done.
-pub fn has_own_work(pod: &Pod) -> bool {
-    pod.restart_policy != RestartPolicy::Always && !is_hook_of_chart(pod) && !System::runs(pod)
-}
-
-/// Whether the pod applies the chart's plan. It still runs during the first rehearsal of that plan, and ends seconds later.
-pub fn is_hook_of_chart(pod: &Pod) -> bool {
-    pod.labels.get("app.kubernetes.io/name").is_some_and(|name| &**name == "drainplan-reboot-plan")
 }
 
 /// Names the workload of a pod, so that a rollout changes no status.

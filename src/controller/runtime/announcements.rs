@@ -1,0 +1,122 @@
+//! Keeps the Events `DrainAnnounced` alive until a run has ended. Nothing is stored: the name of an Event follows from its note.
+
+use std::time::Duration;
+
+use foldhash::HashMap;
+
+use super::events::{RENEWAL, Series, hash};
+use crate::explain::{Clock, Explainer};
+use crate::planner::{Announcement, PlanEvent, RunTime, Subject};
+use crate::reconciler::{Now, Reconciler};
+
+/// How many nodes one step looks at, and the pause after it. Decisions wait for a step.
+const STEP: usize = 5;
+const STEP_PAUSE: Duration = Duration::from_millis(50);
+/// The pause after a pass grows with the cluster, within these limits.
+const PAUSE_PER_NODE: Duration = Duration::from_millis(200);
+const MIN_PAUSE: Duration = Duration::from_secs(20);
+const MAX_PAUSE: Duration = Duration::from_mins(5);
+/// How many Events one pass writes, and how many are kept alive. The harmless ones are left out first.
+const MAX_WRITTEN: usize = 250;
+const MAX_ALIVE: usize = 1000;
+
+/// Passes over all plans, in steps.
+#[derive(Default)]
+pub struct Announcer {
+    /// A digest of the specs and the times of the runs. A change begins a new pass at once.
+    runs: u64,
+    due: Duration,
+    left: Vec<Announcement>,
+    found: Vec<PlanEvent>,
+    /// The last write of each Event, by its id.
+    sent: HashMap<u64, (Duration, Series)>,
+}
+
+impl Announcer {
+    /// Returns when the next step has work to do.
+    pub fn next_step(&self) -> Option<Duration> {
+        (!self.left.is_empty()).then_some(self.due)
+    }
+
+    /// Looks at some more nodes. Returns the Events that are due, when a pass ends.
+    pub fn step(&mut self, reconciler: &Reconciler, now: Now) -> Vec<(PlanEvent, Series)> {
+        let (cluster, settings) = (reconciler.cluster(), reconciler.settings());
+        let plans = reconciler.plans().view().readable;
+        let runs = plans
+            .iter()
+            .filter_map(|plan| Some((&plan.metadata.uid, plan.metadata.generation, RunTime::of(plan)?)));
+        // The plans come in no order.
+        let runs = runs.fold(0, |digest, run| digest ^ hash(&run));
+        let has_changed = std::mem::replace(&mut self.runs, runs) != runs;
+        if !has_changed && now.steady < self.due {
+            return Vec::new();
+        }
+        if has_changed || self.left.is_empty() {
+            self.left = plans.iter().filter_map(|plan| Announcement::of(plan, cluster)).collect();
+            self.found.clear();
+        }
+        let clock = Clock::new(now.wall);
+        let explainer = Explainer::new(cluster, reconciler.memory(), &clock, &settings.thresholds)
+            .with_jobs_in(settings.jobs_namespace.as_deref());
+        let complete = self.left.pop_if(|announcement| announcement.check_next(STEP, &explainer, settings));
+        self.found.extend(complete.into_iter().flat_map(Announcement::into_events));
+        if !self.left.is_empty() {
+            self.due = now.steady + STEP_PAUSE;
+            return Vec::new();
+        }
+        let nodes = u32::try_from(cluster.node_count()).unwrap_or(u32::MAX);
+        self.due = now.steady + PAUSE_PER_NODE.saturating_mul(nodes).clamp(MIN_PAUSE, MAX_PAUSE);
+        let found = std::mem::take(&mut self.found);
+        self.due_events(found, now.steady)
+    }
+
+    /// Returns the Events that are new, or have to be renewed.
+    fn due_events(&mut self, found: Vec<PlanEvent>, now: Duration) -> Vec<(PlanEvent, Series)> {
+        self.sent.retain(|_, (at, _)| now < *at + RENEWAL * 2);
+        let mut due = Vec::new();
+        for event in found.into_iter().take(MAX_ALIVE) {
+            let Subject::Workload { namespace, .. } = &event.subject else { continue };
+            let identity = (namespace, &event.note);
+            let last = self.sent.get(&hash(&identity)).copied();
+            if due.len() < MAX_WRITTEN && last.is_none_or(|(at, _)| at + RENEWAL <= now) {
+                let series = Series::next(&identity, last.map(|(_, series)| series));
+                self.sent.insert(series.id, (now, series));
+                due.push((event, series));
+            }
+        }
+        due
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::OwnerRef;
+    use crate::planner::Severity;
+
+    fn events(count: usize) -> Vec<PlanEvent> {
+        let owner = OwnerRef {
+            api_version: "apps/v1".into(),
+            kind: "Deployment".into(),
+            name: "a".into(),
+            uid: "a".into(),
+        };
+        let event = |number| PlanEvent {
+            subject: Subject::Workload { namespace: format!("team-{number}"), owner: owner.clone() },
+            severity: Severity::Normal,
+            reason: "DrainAnnounced",
+            action: "Announce",
+            note: "one note for all".to_owned(),
+        };
+        (0..count).map(event).collect()
+    }
+
+    #[test]
+    fn many_events_take_turns_and_are_renewed_before_they_expire() {
+        let mut announcer = Announcer::default();
+        let mut written = |minute| announcer.due_events(events(300), Duration::from_mins(minute));
+        assert_eq!([0, 5, 10, 15].map(|minute| written(minute).len()), [MAX_WRITTEN, 50, 0, 0]);
+        let renewed = written(20);
+        assert!(renewed.len() == MAX_WRITTEN && renewed.iter().all(|(_, series)| series.count == 2));
+    }
+}
