@@ -178,6 +178,17 @@ impl Live {
         cluster.unread.objects.extend(read.unread.objects);
     }
 
+    /// Returns the intermediaries of one kind, such as `resourcequotas`. There are none if they cannot be listed.
+    pub async fn read_kind(&self, plural: &str) -> Intermediaries {
+        let mut files = Files::default();
+        if let Some(kind) = DumpedKind::all().into_iter().find(|kind| kind.plural == plural) {
+            for object in self.read_fields(&kind).await.into_iter().flatten() {
+                files.add_object_of(kind.plural, 1, &object);
+            }
+        }
+        files.finish().0.intermediaries().clone()
+    }
+
     /// Returns the objects of a kind with the fields that a dump has; `None` if they cannot be listed.
     async fn read_fields(&self, kind: &DumpedKind) -> Option<Vec<String>> {
         let mut pages = Pages::of(self.reader(), kind, None);

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::growth::may_get_new_node;
-use super::reach::ANYWHERE;
+use super::reach::{ANYWHERE, HOSTNAME, Reach};
 use super::replacements::{Search, is_certain};
-use crate::cluster::{Cluster, Node, Pod, Selector, Spread, Text};
+use crate::cluster::{Cluster, Node, Pod, PodTerm, Selector, Spread, Text};
 
 /// The room for the replacements of pods that no eviction has freed. No such replacement may preempt a pod.
 pub struct ExtraRoom<'a>(Search<'a>);
@@ -94,6 +94,31 @@ pub fn gathers_against<'p>(cluster: &Cluster, pod: &'p Pod) -> Option<&'p Text> 
     };
     let mut spreads = pod.placement.as_ref()?.spread.iter().filter(|it| !it.pods.reads_template_hash());
     spreads.find(gathers).map(|spread| &spread.topology_key)
+}
+
+/// Returns the key of an anti-affinity that leaves no domain for one more replica, such as the zone for three replicas in three zones.
+/// A new node is a new domain of the host name, and Karpenter may open another zone.
+#[must_use]
+pub fn repels_twin<'p>(cluster: &Cluster, pod: &'p Pod) -> Option<&'p Text> {
+    cluster.node(pod.node.as_ref()?).filter(|node| !node.is_of_karpenter())?;
+    let is_full = |term: &&PodTerm| {
+        let replicas = cluster.workload_of(pod).into_iter().flat_map(|owner| cluster.pods_of(&owner.uid));
+        let replicas = replicas.filter(|other| other.is_active() && term.pods.matches(&other.labels));
+        let taken: BTreeSet<&Text> = replicas
+            .filter_map(|other| cluster.node(other.node.as_ref()?)?.labels.get(&term.topology_key))
+            .collect();
+        let reach = Reach::of(cluster, pod);
+        let mut nodes = cluster.nodes().filter(|node| reach.selects(node));
+        !taken.is_empty()
+            && nodes.all(|node| node.labels.get(&term.topology_key).is_some_and(|it| taken.contains(it)))
+    };
+    let is_about_twin = |term: &&PodTerm| {
+        *term.topology_key != *HOSTNAME
+            && !term.pods.reads_template_hash()
+            && term.namespaces.is_empty()
+            && term.namespace_selector.is_none()
+    };
+    pod.placement.as_ref()?.apart.iter().filter(is_about_twin).find(is_full).map(|term| &term.topology_key)
 }
 
 fn twin_of(pod: &Pod) -> Pod {

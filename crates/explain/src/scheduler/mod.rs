@@ -32,7 +32,7 @@ mod unknown;
 mod vacancies;
 
 pub use attach_limits::{AttachLimits, VolumeCounts};
-pub use extra_room::{ExtraRoom, gathers_against};
+pub use extra_room::{ExtraRoom, gathers_against, repels_twin};
 pub use fit::{Fit, Misfit, Preemption};
 pub use growth::{gets_new_node, may_get_new_node, new_nodes_for};
 pub use load::{Load, Rank};

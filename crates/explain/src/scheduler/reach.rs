@@ -7,7 +7,7 @@ use crate::cluster::{
     Cluster, Node, NodeTerm, Operator, PersistentVolume, Placement, Pod, Selector, Toleration,
 };
 
-const HOSTNAME: &str = "kubernetes.io/hostname";
+pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The placement of a pod that has none.
 pub(super) static ANYWHERE: LazyLock<Placement> = LazyLock::new(Placement::default);

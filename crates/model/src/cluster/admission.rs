@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::wire::selector_of;
-use super::{PodKey, Resources, Selector, Text};
+use super::{Pod, PodKey, Resources, Selector, Text};
 
 /// The objects that have a say about new pods. Only commands read them.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -104,6 +104,27 @@ impl Quota {
                 .any(|at| object.pointer(at).is_some()),
         };
         (!quota.hard.is_empty()).then_some(quota)
+    }
+
+    /// Returns what a pod takes of an entry, in thousandths; `None` for a limit, because the limits of pods are not read.
+    #[must_use]
+    pub fn need(entry: &str, pod: &Pod) -> Option<i64> {
+        match Self::pod_resource(entry) {
+            Some("pods") => Some(1000),
+            _ if entry.starts_with("limits.") => None,
+            name => Some(pod.placement.as_ref().zip(name).map_or(0, |(of, name)| of.requests.amount(name))),
+        }
+    }
+
+    /// Returns an entry that certainly has no room for a second pod like this one.
+    #[must_use]
+    pub fn exceeded_by_twin(&self, pod: &Pod) -> Option<&Text> {
+        let is_exceeded = |(entry, hard): &(&Text, i64)| {
+            Self::need(entry, pod)
+                .is_some_and(|need| need > 0 && self.used.amount(entry).saturating_add(need) > *hard)
+        };
+        let (entry, _) = self.hard.iter().find(is_exceeded)?;
+        (self.namespace == pod.namespace && !self.has_scopes).then_some(entry)
     }
 
     /// Returns the resource of a pod that an entry limits, such as `cpu` for `requests.cpu`, or `pods`.

@@ -146,14 +146,10 @@ fn needs<'w>(
     let of_namespace = indexes.filter_map(|index| Some((*index, quotas(world.store.cluster()).get(*index)?)));
     of_namespace.flat_map(move |(index, quota)| {
         quota.hard.iter().map(move |(entry, _)| {
-            let need = match Quota::pod_resource(entry) {
-                Some("pods") => 1000,
-                _ if entry.starts_with("limits.") => {
-                    let pods = world.admissions.pods_at_start.get(&pod.namespace).copied().unwrap_or(0);
-                    quota.used.amount(entry) / i64::try_from(pods.max(1)).unwrap_or(i64::MAX)
-                }
-                name => pod.placement.as_ref().zip(name).map_or(0, |(of, name)| of.requests.amount(name)),
-            };
+            let need = Quota::need(entry, pod).unwrap_or_else(|| {
+                let pods = world.admissions.pods_at_start.get(&pod.namespace).copied().unwrap_or(0);
+                quota.used.amount(entry) / i64::try_from(pods.max(1)).unwrap_or(i64::MAX)
+            });
             (index, quota, entry, i128::from(need))
         })
     })

@@ -1,6 +1,6 @@
 //! What `unblock` prints: one row for each workload.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use console::Style;
 
@@ -71,10 +71,10 @@ impl Row {
                 (2, format!("{held} to restart; the next one waits, because {why}"))
             }
             _ if restarts => (2, format!("{held} to restart")),
-            (_, Some(why)) if extra_pods == 0 => (1, format!("no replacement starts now: {why}")),
+            (_, Some(why)) if extra_pods == 0 => (2, format!("no replacement starts now: {why}")),
             _ if extra_pods == 0 => (2, format!("{held} waiting")),
             _ if allows_eviction && !deletes => (3, format!("{extra}; the PDB now allows an eviction")),
-            (_, Some(why)) if ready_pods == 0 => (1, format!("{extra}; {why}")),
+            (_, Some(why)) if ready_pods == 0 => (2, format!("{extra}; {why}")),
             _ if ready_pods == extra_pods && !deletes => (
                 2,
                 format!(
@@ -160,6 +160,18 @@ pub fn preview(nodes: &[String], workloads: &[HelpedWorkload], layout: &Layout) 
         lines.extend(pen.remedy(&remedy));
     }
     text_of(&lines)
+}
+
+/// Names the workloads that get no help, because an operator is expected to move their pods.
+pub fn left_to_operators(workloads: &BTreeSet<String>, layout: &Layout) -> String {
+    if workloads.is_empty() {
+        return String::new();
+    }
+    let text = format!(
+        "The pods of {} are left to their operators, and a drain waits until those have moved them.",
+        list(&Vec::from_iter(workloads))
+    );
+    text_of(&prose(&visible_line(&text), layout))
 }
 
 /// Says to what the user agrees. More workloads than the listed ones may need help later.

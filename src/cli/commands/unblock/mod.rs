@@ -3,13 +3,15 @@
 mod lines;
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use anyhow::{bail, ensure};
 use jiff::{SignedDuration, Timestamp};
 use serde::Serialize;
 
-use crate::api::PlanDuration;
 use crate::api::words::{count, list};
+use crate::api::{PlanDuration, Reason};
+use crate::budget;
 use crate::cli::args::Global;
 use crate::cli::args::unblock::Unblock;
 use crate::cli::read::live::USER_AGENT;
@@ -17,11 +19,13 @@ use crate::cli::read::source::{self, Source};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, confirm, say, warn};
 use crate::cli::terminal::screen::{Screen, Spinner};
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Pod};
 use crate::controller::command::unblock::{News, Unblocker};
-use crate::explain::{Clock, Explainer, Thresholds};
+use crate::explain::{Clock, Explainer, Thresholds, policy_of_helper};
 use crate::memory::{Memory, Right};
-use crate::planner::{HelpedWorkload, Helper, HelperMode, MoveStep, Namespaces, preview_moves};
+use crate::planner::{
+    HelpedWorkload, Helper, HelperMode, MoveStep, Namespaces, preview_moves, workload_name,
+};
 use lines::Told;
 
 /// What the command would do. Scripts read its JSON, so its keys stay.
@@ -32,6 +36,9 @@ struct Preview {
     leaving_nodes: Vec<String>,
     /// The workloads on all selected nodes that need help.
     workloads: Vec<HelpedWorkload>,
+    /// The workloads whose PDBs allow no eviction until their operators have moved the pods.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    left_to_operators: BTreeSet<String>,
 }
 
 /// What the command has done.
@@ -53,8 +60,11 @@ pub async fn run(global: &Global, arguments: &Unblock) -> anyhow::Result<Outcome
     let spinner = Spinner::start("reading the cluster");
     let mut unblocker = Box::pin(Unblocker::start(live.target(), USER_AGENT, helper.clone())).await?;
     drop(spinner);
-    let cluster = unblocker.cluster();
-    let preview = Preview::of(cluster, &helper, Timestamp::now())?;
+    let mut cluster = unblocker.cluster().clone();
+    let mut known = cluster.intermediaries().clone();
+    known.admission.quotas = live.read_kind("resourcequotas").await.admission.quotas;
+    cluster.set_intermediaries(known);
+    let preview = Preview::of(&cluster, &helper, Timestamp::now())?;
     let has_budgets = cluster.karpenter.as_ref().is_some_and(|karpenter| !karpenter.budgets.is_empty());
     if !has_budgets
         && cluster.nodes().any(|node| node.is_of_karpenter() && helper.nodes.matches(&node.labels))
@@ -63,6 +73,7 @@ pub async fn run(global: &Global, arguments: &Unblock) -> anyhow::Result<Outcome
             "NodeClaims, NodePools or Events cannot be read, so a drifted node of Karpenter gets help only when you cordon it",
         );
     }
+    drop(cluster);
     if arguments.dry_run {
         return listed(global, &preview);
     }
@@ -77,7 +88,7 @@ pub async fn run(global: &Global, arguments: &Unblock) -> anyhow::Result<Outcome
         );
     }
     let layout = Layout::new(global);
-    say(global.output, &(lines::preview(&preview.leaving_nodes, &preview.workloads, &layout) + "\n"));
+    say(global.output, &(preview.text(&layout) + "\n"));
     if !arguments.yes {
         say(global.output, &lines::consequences(arguments.restart, &layout));
     }
@@ -132,10 +143,27 @@ impl Preview {
         }
         let (memory, clock, thresholds) = (Memory::default(), Clock::new(now), Thresholds::default());
         let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+        let policy = policy_of_helper();
+        let awaits_operator = |pod: &&Arc<Pod>| {
+            cluster.budgets_of(pod).any(|it| budget::operator(cluster, it, pod).is_some())
+                && helper.namespaces.contains(cluster, &pod.namespace)
+                && explainer
+                    .judge(pod, &policy)
+                    .wait
+                    .is_some_and(|wait| wait.reason == Reason::AwaitingOperator)
+        };
+        let nodes = cluster.nodes().filter(|node| helper.nodes.matches(&node.labels));
+        let operated = nodes.flat_map(|node| cluster.pods_on(&node.name)).filter(awaits_operator);
         Ok(Self {
+            left_to_operators: operated.map(|pod| workload_name(cluster, pod)).collect(),
             leaving_nodes: leaving_nodes(cluster, helper),
             workloads: preview_moves(&explainer, helper, cluster.nodes().map(AsRef::as_ref)),
         })
+    }
+
+    fn text(&self, layout: &Layout) -> String {
+        lines::preview(&self.leaving_nodes, &self.workloads, layout)
+            + &lines::left_to_operators(&self.left_to_operators, layout)
     }
 }
 
@@ -147,7 +175,7 @@ fn leaving_nodes(cluster: &Cluster, helper: &Helper) -> Vec<String> {
 fn listed(global: &Global, preview: &Preview) -> anyhow::Result<Outcome> {
     let is_blocked = preview.workloads.iter().any(|workload| workload.obstacle.is_some());
     Outcome::of(global.output, preview, if is_blocked { Exit::Blocked } else { Exit::Success }, || {
-        lines::preview(&preview.leaving_nodes, &preview.workloads, &Layout::new(global))
+        preview.text(&Layout::new(global))
     })
 }
 

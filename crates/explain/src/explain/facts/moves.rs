@@ -13,7 +13,7 @@ use crate::cluster::{Cluster, Pdb, Pod, PodKey, PodPhase, Selector, Workload};
 use crate::explain::clock::Clock;
 use crate::explain::losses::losses;
 use crate::explain::messages;
-use crate::scheduler::{gathers_against, is_tied_to, may_get_new_node};
+use crate::scheduler::{gathers_against, is_tied_to, may_get_new_node, repels_twin};
 
 /// A pod that has not been Ready for so long is not expected to recover.
 const UNREADY_FOR_GOOD: SignedDuration = SignedDuration::from_mins(10);
@@ -197,6 +197,11 @@ fn no_place(cluster: &Cluster, pod: &Pod, owners: Owners<'_>, clock: &Clock) -> 
         owners.active_pods(cluster).find(|other| has_no_node_for_good(cluster, other, clock))
     {
         return Some(format!("pod {} finds no node, and neither would a replacement", pending.name));
+    }
+    if let Some(key) = repels_twin(cluster, pod) {
+        return Some(format!(
+            "its anti-affinity allows one replica for each {key}, and each has one already"
+        ));
     }
     gathers_against(cluster, pod).map(|key| {
         format!(

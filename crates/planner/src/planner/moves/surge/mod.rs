@@ -32,6 +32,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use super::deadline;
+use crate::api::{Loss, PodPolicy};
 use crate::cluster::{Node, Pod, PodKey, PodPhase};
 use crate::explain::Explainer;
 use crate::memory::Attempts;
@@ -40,6 +41,7 @@ use crate::planner::decision::helper::{HelpedWorkload, Helper, HelperMode};
 use crate::planner::decision::pod_deletion::PodDeletion;
 use crate::planner::decision::pod_patch::{MoveEnd, PodPatch};
 use crate::planner::draft::plan::PlanDraft;
+use crate::planner::messages;
 use room::Room;
 use scene::{LeavingNode, Report, Scene, Stage};
 
@@ -119,6 +121,25 @@ pub fn preview<'a>(
         }
     }
     let mut report = Report::default();
-    wanted::on(&scene, &nodes, &mut report);
+    let wanted = wanted::on(&scene, &nodes, &mut report);
+    // During a drain, the ReplicaSet reports a full quota by itself.
+    let cluster = scene.cluster;
+    for pod in wanted.moves.iter().map(|it| it.pod).filter(|pod| pod.moving.is_none()) {
+        let mut quotas = cluster.intermediaries().admission.quotas.iter();
+        if let Some((quota, entry)) = quotas.find_map(|quota| Some((quota, quota.exceeded_by_twin(pod)?))) {
+            report
+                .of(cluster, pod)
+                .obstacle
+                .get_or_insert_with(|| messages::quota_is_full(&quota.name, entry));
+        }
+    }
+    let drainer = PodPolicy::allowing(&Loss::BY_EVICTION);
+    for (pods, _) in nodes.iter().flat_map(|on| explainer.held_by_ties(on.node, &drainer)) {
+        for pod in pods.into_iter().filter(|pod| helper.namespaces.contains(cluster, &pod.namespace)) {
+            let workload = report.of(cluster, pod);
+            workload.held_pods += 1;
+            workload.obstacle.get_or_insert_with(|| messages::TOO_MANY_TIED.to_owned());
+        }
+    }
     report.into_workloads()
 }
