@@ -98,7 +98,7 @@ fn knows_all_kinds_that_make_pods() {
         (rollout("replicas: 2"), 3, "Rollout web (2 replicas)"),
         (rollout("replicas: 3"), 0, "1 PDB checked, and none"),
         (rollout(""), 3, "Rollout web (1 replica)"),
-        (workload("example.com/v1", "Fleet", "") + &two, 0, "1 PDB not checked"),
+        (workload("example.com/v1", "Fleet", "") + &two, 3, "1 PDB not checked"),
         (app(3) + by_reference, 3, "(2 replicas)"),
         (budget("minAvailable: {{ .Values.least }}"), 1, "line 6 has a template"),
         (deployment(3) + &one + &job("name: web", TEMPLATE), 3, "SyncFailed"),
@@ -155,12 +155,21 @@ fn ends_with_what_was_not_checked() {
 }
 
 #[test]
+fn passes_the_budget_of_a_part_that_its_chart_does_not_render() {
+    let release = "app.kubernetes.io/instance: bus";
+    let of_brokers = budget("maxUnavailable: 1").replace("app: web", &format!("{release}, part: broker"));
+    let chart = deployment(3).replace("app: web", release) + &of_brokers;
+    assert_eq!(Folder::new("chart", &[("all.yaml", &chart)]).doctor(&["--strict"]).0, 0);
+    Folder::new("chart", &[("all.yaml", &(deployment(3) + &of_brokers))]).says(3, &["NoPods"]);
+}
+
+#[test]
 fn never_passes_a_budget_without_its_pods() {
     for spec in ["maxUnavailable: 0", "minAvailable: 100%", ""] {
         Folder::new("alone", &[("pdb.yaml", &budget(spec))]).says(3, &["NeverAllows"]);
     }
     let folder = Folder::new("alone", &[("pdb.yaml", &budget("minAvailable: 2"))]);
-    folder.says(0, &["NOT CHECKED default web NoPods", "1 PDB not checked"]);
+    folder.says(3, &["NOT CHECKED default web NoPods", "1 PDB not checked"]);
     assert!(!folder.doctor(&[]).1.contains("no PDB was checked"));
     assert_eq!(folder.doctor(&["--strict"]).0, 3);
     assert_eq!(Folder::new("alone", &[("app.yaml", &app(3))]).doctor(&["--strict"]).0, 0);
@@ -389,13 +398,13 @@ fn takes_the_defaults_of_variables_and_guesses_no_number() {
         (with("${n:-1}", one), 3, "(1 replica)"),
         (with("${n:=${m=2}}", one), 0, passes),
         (with("2", "minAvailable: ${n:=100}%"), 3, "NeverAllows"),
-        (with("${n}", one), 0, "depends on ${n}, which has no default"),
-        (with("3", "minAvailable: ${n}"), 0, "VariableUnknown"),
+        (with("${n}", one), 3, "depends on ${n}, which has no default"),
+        (with("3", "minAvailable: ${n}"), 3, "VariableUnknown"),
         (with("${n}", "maxUnavailable: 0"), 3, "NeverAllows"),
-        (with("3", one) + &scaler("'${n}'"), 0, "VariableUnknown"),
+        (with("3", one) + &scaler("'${n}'"), 3, "VariableUnknown"),
         (with("${n}", one) + &scaler("2"), 0, passes),
         (app(2).replace("web", "'${APP}'"), 3, "Deployment var-app (2 replicas)"),
-        (app(3).replacen("app: web", "app: '${APP}'", 1), 0, "1 PDB not checked"),
+        (app(3).replacen("app: web", "app: '${APP}'", 1), 3, "1 PDB not checked"),
         (app(3).replace("image: x", "resources: {requests: {cpu: '${cpu}'}}"), 0, passes),
         (with("${n", one), 1, "is no number of pods"),
         (with("$${n:=2}", one), 1, "is no number of pods"),

@@ -23,7 +23,7 @@ use crate::cli::read::source;
 use crate::cli::terminal::output::{Outcome, warn};
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table;
-use crate::cluster::{BudgetKey, Cluster, Dump, Manifest, Notes, OwnerRef, Pdb};
+use crate::cluster::{BudgetKey, Cluster, Dump, Manifest, Notes, Operator, OwnerRef, Pdb};
 use crate::explain::BudgetProblem;
 
 /// Why a budget is not checked if a number of pods is a variable without a default.
@@ -167,6 +167,7 @@ fn check(
         );
     }
     report.budgets = checked.len();
+    report.is_of_manifests = true;
     report.is_incomplete = !report.unchecked_sources.is_empty();
     note_deployers(&mut report, manifests);
     // The workload of a shared budget need not be in each environment.
@@ -386,7 +387,21 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, twin: Option<&Pdb>, now: Timest
             Correction::OneAtATime,
         );
     }
+    if is_for_absent_part(cluster, budget) {
+        return Assessment::Passes;
+    }
     unknown(budget, "NoPods", "No workload in the files has a pod that it selects")
+}
+
+/// Whether the files have the Helm release of a budget that lets pods go. Some charts write a budget for a part that is switched off.
+fn is_for_absent_part(cluster: &Cluster, budget: &Pdb) -> bool {
+    const RELEASE: &str = "app.kubernetes.io/instance";
+    let mut wishes = budget.selector.iter().flat_map(|selector| &selector.requirements);
+    let Some(wish) = wishes.find(|wish| *wish.key == *RELEASE && wish.operator == Operator::In) else {
+        return false;
+    };
+    let mut releases = cluster.pods_in(&budget.namespace).filter_map(|pod| pod.labels.get(RELEASE));
+    budget.max_unavailable.is_some() && releases.any(|release| wish.values.contains(release))
 }
 
 fn by_status(budget: &Pdb) -> Assessment {

@@ -11,7 +11,7 @@ use crate::api::{
     Command, Finding, Loss, Message, Outlook, PodAction, PodPolicy, PodRule, Reason, RemedyKind, Unbudgeted,
 };
 use crate::budget;
-use crate::cluster::{Cluster, ObjectKind, Pdb, Pod, PodKey};
+use crate::cluster::{Cluster, ObjectKind, Pdb, Pod, PodKey, System};
 use crate::explain::{Clock, Explainer, Thresholds, Wait};
 use crate::memory::Memory;
 use crate::planner::{cause_of_end, decide_moves, extra_replica};
@@ -34,6 +34,9 @@ pub struct Statement {
     pub command: Option<Command>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
+    /// Whether an operator that drainplan knows moves the pods.
+    #[serde(skip)]
+    pub has_known_operator: bool,
 }
 
 impl Statement {
@@ -49,6 +52,7 @@ impl Statement {
             remedy: remedy.into(),
             command: None,
             file: None,
+            has_known_operator: false,
         }
     }
 }
@@ -108,7 +112,9 @@ impl Present {
     }
 
     fn judge(&mut self, cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) {
+        let is_of_system = budget::selected(cluster, budget).next().is_some_and(|pod| System::runs(pod));
         let statement = |wait: Wait| Statement {
+            has_known_operator: is_of_system && wait.reason == Reason::AwaitingOperator,
             command: wait.command,
             ..Statement::new(budget, wait.reason.as_str(), wait.message.whole(), wait.remedy)
         };

@@ -66,6 +66,9 @@ pub struct DoctorReport {
     /// Whether a GitOps tool patches the objects, or deploys all budgets from elsewhere.
     #[serde(skip)]
     pub is_incomplete: bool,
+    /// Whether the budgets are from manifests. No later run on the cluster judges those that are not checked.
+    #[serde(skip)]
+    pub is_of_manifests: bool,
     /// The flags that select the cluster, for commands to copy.
     #[serde(skip)]
     pub cluster_flags: String,
@@ -169,6 +172,7 @@ impl DoctorReport {
         };
         self.findings.retain(|of| of.fixed || stays(&of.namespace, &of.name, of.finding));
         self.blocked_now.retain(|of| stays(&of.namespace, &of.name, of.reason));
+        self.not_checked.retain(|of| stays(&of.namespace, &of.name, of.reason));
         let was_examined = |object: &ObjectName| {
             object.kind == ObjectName::BUDGET
                 && !self.is_by_name
@@ -177,7 +181,7 @@ impl DoctorReport {
         self.notes.extend(accepted.unused(was_examined).iter().map(|note| format!("Note: {note}.")));
     }
 
-    /// Returns the outcome of the command. With `--strict`, a budget that is not checked counts as one that blocks.
+    /// Returns the outcome of the command. A budget that is not checked counts as one that blocks if it is from manifests, or with `--strict`.
     pub fn outcome(
         mut self,
         global: &Global,
@@ -195,8 +199,10 @@ impl DoctorReport {
         }
         let is_blocked =
             self.has_findings() || !self.blocked_now.is_empty() || !self.overdue_moves.is_empty();
-        let is_blocked =
-            is_blocked || (arguments.strict && (self.is_incomplete || !self.not_checked.is_empty()));
+        let is_unjudged = self.is_of_manifests && self.not_checked.iter().any(|of| !of.has_known_operator);
+        let is_blocked = is_blocked
+            || is_unjudged
+            || (arguments.strict && (self.is_incomplete || !self.not_checked.is_empty()));
         let exit = if is_blocked { Exit::Blocked } else { Exit::Success };
         let outcome = Outcome::of(global.output, &self, exit, || self.table(table::width()))?;
         Ok(if self.unreadable == 0 { outcome } else { outcome.failed() })
