@@ -101,7 +101,12 @@ fn a_replacement_must_be_possible() {
         Patch("ResourceQuota", json!({"spec": {"hard": {"pods": "3"}}})),
     );
     let labelled = json!({"metadata": {"labels": {"failure-domain.beta.kubernetes.io/zone": "a"}}});
-    check("zone-label", "Fails", "fits on no node", Patch("Node", labelled));
+    check(
+        "zone-label",
+        "Fails",
+        "requires the node label failure-domain.beta.kubernetes.io/zone",
+        Patch("Node", labelled),
+    );
 }
 
 #[test]

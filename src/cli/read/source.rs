@@ -1,7 +1,7 @@
 //! Reads the cluster from the API server or from files.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use drainplan_model::cluster::Dump;
@@ -14,7 +14,7 @@ use kube::core::DeserializeGuard;
 use super::folders;
 use super::live::Live;
 use super::plans::{self, Known};
-use super::{bundle, controller_lease, dumped, kustomize};
+use super::{bundle, controller_lease, dumped, kustomize, request_errors};
 use crate::api::words::list;
 use crate::api::{DrainPlan, syntax};
 use crate::cli::args::{Global, Scope};
@@ -168,9 +168,7 @@ impl Source {
     pub fn describe(&self, global: &Global) -> String {
         match self {
             Self::Live(live) => live.context_line().trim_end().to_owned(),
-            Self::Files { .. } => {
-                list(&global.from.iter().map(|path| path.display().to_string()).collect::<Vec<_>>())
-            }
+            Self::Files { .. } => list(&file_names(&global.from)),
         }
     }
 
@@ -276,18 +274,20 @@ impl Source {
         }
     }
 
-    /// Reads the same, and for all namespaces also the volumes, which may tie pods to their nodes.
+    /// Reads the objects of the namespaces, and the volumes, which may tie pods to their nodes.
     pub async fn read_with_volumes(&self, scope: &Scope) -> anyhow::Result<Cluster> {
-        match (self, scope) {
-            (Self::Live(live), Scope::All) => {
-                let mut cluster = live.read(scope).await?;
-                live.read_volumes(&mut cluster).await?;
-                Ok(cluster)
-            }
-            (Self::Files { cluster, .. }, Scope::All) => Ok(Cluster::clone(cluster)),
-            (_, Scope::One(_)) => self.read(scope).await,
+        let mut cluster = self.read(scope).await?;
+        match self {
+            Self::Live(live) => live.read_volumes(&mut cluster).await?,
+            Self::Files { cluster: whole, .. } => cluster.volumes = whole.volumes.clone(),
         }
+        Ok(cluster)
     }
+}
+
+/// Returns the names of files without their folders, which mean nothing to the readers of a report.
+pub fn file_names(paths: &[PathBuf]) -> Vec<String> {
+    paths.iter().map(|path| path.file_name().unwrap_or(path.as_os_str()).display().to_string()).collect()
 }
 
 /// Completes the name of a node that a screen has shown without its domain.
@@ -300,7 +300,14 @@ pub async fn for_forecast(source: &Source) -> anyhow::Result<Cluster> {
     source.ensure_all_namespaces()?;
     match source {
         Source::Live(live) => {
-            let mut cluster = live.read(&Scope::All).await?;
+            let mut cluster = match live.read(&Scope::All).await {
+                Err(error) if request_errors::is_forbidden(&error) => anyhow::bail!(
+                    "a forecast simulates all namespaces, whatever -n says, and you may not read them ({}). Ask for the ClusterRole \
+                     drainplan-forecast, or for a dump to use with --from",
+                    error.root_cause()
+                ),
+                read => read?,
+            };
             live.read_volumes(&mut cluster).await?;
             cluster.set_devices(devices::read(&live.once()).await);
             live.read_intermediaries(&mut cluster).await;

@@ -46,6 +46,7 @@ fn phrase(problems: &[Problem]) -> Option<String> {
         ImpactKind::PodsNotRecreated => format!("leave {} without some pods", some("StatefulSet")),
         ImpactKind::DataLeftBehind => format!("leave the data of {} behind", some("workload")),
         ImpactKind::PodsRestarted => format!("restart the pods of {}", some("workload")),
+        ImpactKind::PodsMoved => format!("move the pods of {}", some("workload")),
         ImpactKind::DataDeleted => format!("delete emptyDir data of {}", some("workload")),
     })
 }

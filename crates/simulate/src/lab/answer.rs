@@ -9,7 +9,6 @@ use super::loaded::{Loaded, reduced};
 use super::request::{File, Plan, Request, Want};
 use super::sliders::{self, Slider};
 use super::steps::{Recorder, Step};
-use crate::api::ClusterFlags;
 use crate::cluster::{Cluster, only_plan};
 use crate::forecast::upgrade::{self, Changes, Provider, UpgradeForecast, UpgradeQuestion};
 use crate::forecast::{self, Assumptions, Forecast, OneByOne, Question, Verdict, markup, new_plan};
@@ -118,7 +117,7 @@ fn of_upgrade(
     let mut upgrade = upgrade::forecast(&question, &OneByOne).map_err(|error| error.to_string())?;
     upgrade.inputs.cluster.clone_from(&loaded.name);
     Ok(Answer {
-        html: markup::html(&upgrade.document(&ClusterFlags::default())),
+        html: markup::html(&upgrade.document()),
         sliders: sliders::sliders(
             &question.cluster,
             sliders::of_upgrade(&upgrade),

@@ -1,7 +1,5 @@
 //! `forecast` without a plan: the next upgrade of each node pool by its provider.
 
-use std::path::PathBuf;
-
 use anyhow::{anyhow, bail, ensure};
 use console::Style;
 use jiff::Timestamp;
@@ -78,8 +76,8 @@ pub fn simulate(
         }
         report => report?,
     };
-    let names = |paths: &[PathBuf]| paths.iter().map(|path| path.display().to_string()).collect();
-    (report.inputs.pools, report.inputs.with) = (names(&arguments.pools), names(&arguments.with));
+    (report.inputs.pools, report.inputs.with) =
+        (source::file_names(&arguments.pools), source::file_names(&arguments.with));
     report.inputs.flags = flags(arguments, &question);
     Ok(Some(report))
 }
@@ -122,8 +120,8 @@ pub fn outcome(
     let exit = if report.passes { Exit::Success } else { Exit::Blocked };
     let layout = Layout::new(global);
     Outcome::of(global.output, &report, exit, || match global.output {
-        Format::Markdown => markup::markdown(&report.document(&layout.flags)),
-        Format::Html => page_with("Next upgrade", &markup::html(&report.document(&layout.flags))),
+        Format::Markdown => markup::markdown(&report.document()),
+        Format::Html => page_with("Next upgrade", &markup::html(&report.document())),
         _ => text(&report, &layout, shows_all),
     })
 }

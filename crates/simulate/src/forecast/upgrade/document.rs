@@ -13,11 +13,13 @@ use crate::forecast::markup::{Block, Step};
 type Verb = fn(&PoolProblem) -> &'static str;
 
 const UNCHECKED: &str = "Not checked:";
+const IN_GIT: &str =
+    "If the object comes from git or from a chart, change it there, because the next sync reverts a patch.";
 
 impl UpgradeForecast {
-    /// Returns the verdict, the pools, the problems by namespace, and what is assumed.
+    /// Returns the verdict, the pools, the problems by namespace, and what is assumed. Other people read it, so its commands select no cluster.
     #[must_use]
-    pub fn document(&self, flags: &ClusterFlags) -> Vec<Block> {
+    pub fn document(&self) -> Vec<Block> {
         let row = |pool: &PoolForecast| {
             vec![
                 format!("{}{}", pool.mark(), pool.name),
@@ -59,7 +61,7 @@ impl UpgradeForecast {
                 };
                 let section =
                     sections.entry(problem.object.namespace.as_deref()).or_insert((rank, Vec::new()));
-                section.1.push(of_problem(lead, problem, &wording, flags));
+                section.1.push(of_problem(lead, problem, &wording));
             }
         }
         let mut sections = Vec::from_iter(sections);
@@ -94,10 +96,10 @@ fn effect(error: &PoolProblem) -> &'static str {
     if error.has("NotDrained") { "loses pods in the upgrade" } else { "holds the upgrade" }
 }
 
-fn of_problem(lead: String, problem: &PoolProblem, wording: &Wording, flags: &ClusterFlags) -> Block {
+fn of_problem(lead: String, problem: &PoolProblem, wording: &Wording) -> Block {
     let sentence = |text: &str| format!("{}.", capitalized(text.trim_end_matches('.')));
     let steps = problem.message.remedies.iter().map(|remedy| {
-        let command = remedy.command.as_ref().and_then(|command| command.line(flags));
+        let command = remedy.command.as_ref().and_then(|command| command.line(&ClusterFlags::default()));
         let text = if command.is_some() {
             format!("{}:", capitalized(&remedy.text))
         } else {
@@ -105,10 +107,13 @@ fn of_problem(lead: String, problem: &PoolProblem, wording: &Wording, flags: &Cl
         };
         Step { text, command }
     });
+    let mut commands = problem.message.remedies.iter().filter_map(|remedy| remedy.command.as_ref());
+    let is_patched = commands.any(|command| command.words().get(1).is_some_and(|verb| verb == "patch"));
+    let in_git = is_patched.then(|| Step { text: IN_GIT.to_owned(), command: None });
     Block::Problem {
         is_error: problem.is_error(),
         lead,
         text: sentence(&wording.text(&problem.message)),
-        steps: steps.collect(),
+        steps: steps.chain(in_git).collect(),
     }
 }

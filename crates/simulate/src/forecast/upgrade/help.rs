@@ -47,7 +47,9 @@ pub fn of_pool(
         Err(_) if !question.changes.unblocks => return Ok((alone, new_nodes)),
         helped => helped?,
     };
-    helped.problems.extend(workloads.iter().filter_map(impact::of_restart));
+    helped
+        .problems
+        .extend(workloads.iter().filter_map(|it| impact::of_restart(it).or_else(|| impact::of_move(it))));
     let still_held = held_budgets(simulator, &helped);
     let blocked: Vec<HelpedWorkload> = workloads
         .into_iter()

@@ -56,6 +56,18 @@ pub fn of_restart(helped: &HelpedWorkload) -> Option<PoolProblem> {
     Some(PoolProblem { shared: Some(shared), ..problem })
 }
 
+/// Tells a team that `unblock` would move the pods of its workload.
+pub fn of_move(helped: &HelpedWorkload) -> Option<PoolProblem> {
+    if helped.obstacle.is_some() || helped.restart.is_some() || helped.held_pods == 0 {
+        return None;
+    }
+    let what = "would be moved by unblock: each replacement starts before its pod leaves".to_owned();
+    let workload = ObjectName::new(&helped.kind, Some(&helped.namespace), &helped.name);
+    let problem = Problem::info(ImpactKind::PodsMoved, format!("{workload} {what}"));
+    let shared = Shared { what, entry: workload.to_string(), is_pause: false };
+    Some(PoolProblem { shared: Some(shared), ..PoolProblem::new(workload, problem) })
+}
+
 fn of_outage(Outage { workload, why, seconds, since }: &Outage) -> PoolProblem {
     const ADD_BUDGET: &str = "add a PDB with maxUnavailable: 1";
     let (of_one, of_several, remedy) = match why {

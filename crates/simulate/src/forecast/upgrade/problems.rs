@@ -13,7 +13,7 @@ use super::pool::Pool;
 use super::providers::Provider;
 use crate::api::words::{count, list, number, plural};
 use crate::api::{Command, Message, Problem, Reason, Remedy, RemedyKind};
-use crate::cluster::{BudgetKey, Cluster, Pod, Unmodelled, WorkloadKind};
+use crate::cluster::{BudgetKey, Cluster, Operator, Pod, Requirement, Text, Unmodelled, WorkloadKind};
 use crate::explain::Wait;
 use crate::forecast::{Unavailable, patch, span};
 use crate::planner::{remedies, workload_name};
@@ -181,6 +181,9 @@ impl Writer<'_> {
             .filter(|what| *what != Unmodelled::UnknownVolume && !is_predictable(cluster, pod));
         let unknown = unknown
             .map(|what| format!("{}, so the forecast cannot tell whether it finds a node", what.words().1));
+        let rare_label = self.rare_label_of_volume(pod).map(|key| {
+            format!("uses a volume that requires the node label {key}, and not all nodes of the pool have that label")
+        });
         let (why, remedy) = if pod.lasting_claims().any(|claim| deleted.contains(&claim)) {
             (
                 "needs a PersistentVolumeClaim that is being deleted",
@@ -192,6 +195,11 @@ impl Writer<'_> {
             (
                 "is tied to a node that no longer exists, by a local volume or its spec",
                 "move each tied pod and its data to another pool before the upgrade",
+            )
+        } else if let Some(why) = &rare_label {
+            (
+                why.as_str(),
+                "let the pool give that label to its new nodes, or move the data to another volume",
             )
         } else if !self.pool.strategy.adds_nodes_first() {
             (
@@ -206,6 +214,18 @@ impl Writer<'_> {
         };
         let text = format!("The PDB waits for a replacement of {workload}, which {why}.");
         Problem::error(Reason::ReplacementPending, Message::from(text).with(Remedy::other(remedy)))
+    }
+
+    /// Returns a label that a volume of a pod requires, and that a new node of the pool may lack.
+    fn rare_label_of_volume(&self, pod: &Pod) -> Option<&Text> {
+        let volumes = pod.lasting_claims().filter_map(|claim| self.cluster.volumes.of_claim(&claim));
+        let mut wishes =
+            volumes.flat_map(|volume| volume.nodes.iter()).flat_map(|term| &term.labels.requirements);
+        let is_rare = |wish: &&Requirement| {
+            wish.operator == Operator::In
+                && self.pool.members.iter().any(|node| node.labels.get(&wish.key).is_none())
+        };
+        wishes.find(is_rare).map(|wish| &wish.key)
     }
 
     fn of_slow_stop(&self, pod: &Pod, workload: &str, held: &str) -> Problem {
