@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 use serde::Serialize;
 
+use crate::api::Finding;
 use crate::budget::Numbers;
 use crate::cli::args::{Global, Scope};
 use crate::cli::read::source::Source;
@@ -150,6 +151,12 @@ pub fn table(report: &BudgetsReport, scope: &Scope, width: usize) -> String {
         differs = differs.or_else(|| pairs.into_iter().find(|(reported, computed)| reported != computed));
         let [allowed, expected, healthy, desired] =
             pairs.map(|(reported, computed)| both(reported, computed));
+        // A PDB allows an eviction for a while if an autoscaler is above its minimum, or a move has added a pod.
+        let finding = |name: &&str| {
+            let is_later = *name == Finding::NeverAllows.as_str() && computed.disruptions_allowed > 0;
+            format!("{name}{}", if is_later { "(later)" } else { "" })
+        };
+        let findings: Vec<String> = budget.findings.iter().map(finding).collect();
         table.row(vec![
             budget.namespace.to_string(),
             budget.name.to_string(),
@@ -157,7 +164,7 @@ pub fn table(report: &BudgetsReport, scope: &Scope, width: usize) -> String {
             expected,
             healthy,
             desired,
-            if budget.findings.is_empty() { "-".to_owned() } else { budget.findings.join(",") },
+            if findings.is_empty() { "-".to_owned() } else { findings.join(",") },
         ]);
         for detail in &budget.details {
             table.sentence(&detail.message);

@@ -9,6 +9,8 @@ use drainplan_explain::budget::only_scale_tells;
 use drainplan_model::cluster::{Dump, DumpedKind, Need};
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::{Lease, LeaseSpec};
+use k8s_openapi::api::core::v1::Namespace;
+use kube::Api;
 use kube::core::ObjectMeta;
 use serde_json::{Value, json};
 
@@ -30,6 +32,12 @@ pub async fn run(global: &Global) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
     let namespace =
         global.namespace.as_deref().map(segment).transpose().context("cannot read the namespace")?;
+    // A user who may not read the namespace can still dump it.
+    if let Some(name) = namespace
+        && let Ok(None) = Api::<Namespace>::all(live.once()).get_metadata_opt(name).await
+    {
+        anyhow::bail!("there is no namespace {name}; kubectl get namespaces lists them");
+    }
     let mut writer = Writer {
         live: &live,
         namespace,

@@ -21,6 +21,8 @@ pub struct NodeClaim {
     pub termination_grace_period: Option<SignedDuration>,
     /// When `spec.expireAfter` ends. Karpenter then drains the node, whatever holds it.
     pub expires_at: Option<Timestamp>,
+    /// When the `terminationGracePeriod` of its deletion ends. Karpenter deletes each pod so early that the pod has stopped by then.
+    pub drain_ends_at: Option<Timestamp>,
     /// When it was created, if it is still not initialized. Karpenter replaces no such node.
     pub uninitialized_since: Option<Timestamp>,
     pub has_drifted: bool,
@@ -35,7 +37,9 @@ impl NodeClaim {
     pub fn of(object: &Value) -> Option<(Text, Self)> {
         let node = object.pointer("/status/nodeName")?.as_str()?;
         let expiry = time(object, "/metadata/creationTimestamp").zip(duration(object, "/spec/expireAfter"));
+        let drain = time(object, "/metadata/deletionTimestamp").zip(duration(object, GRACE_PERIOD));
         let claim = Self {
+            drain_ends_at: drain.map(|(deleted, limit)| after(deleted, limit)),
             termination_grace_period: duration(object, GRACE_PERIOD),
             uninitialized_since: is_not(object, "Initialized")
                 .then(|| time(object, "/metadata/creationTimestamp").unwrap_or_default()),

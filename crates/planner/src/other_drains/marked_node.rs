@@ -2,7 +2,10 @@
 
 use std::sync::Arc;
 
+use jiff::SignedDuration;
+
 use super::drainer;
+use crate::api::{after, compose};
 use crate::cluster::{Cluster, DrainSign, Node, Pod};
 use crate::explain::{Explainer, Judgement, Treatment, Wait};
 
@@ -66,7 +69,10 @@ impl<'a> MarkedNode<'a> {
             judgement.wait = Some(wait);
             self.waiting.push((pod, judgement));
         } else if drainer::wait(pod, &judgement).is_some() {
-            judgement.wait.iter_mut().for_each(|wait| explainer.offer_help(pod, wait));
+            if let Some(wait) = &mut judgement.wait {
+                explainer.offer_help(pod, wait);
+                add_deadline_of_karpenter(explainer.cluster(), self.node, pod, wait);
+            }
             self.waiting.push((pod, judgement));
         } else if !pod.tolerates_cordon() {
             // A pod that tolerates the cordon does not count: it may have been evicted already, and have come back.
@@ -84,6 +90,19 @@ impl<'a> MarkedNode<'a> {
     pub fn waits(&self) -> impl Iterator<Item = (&'a Arc<Pod>, &Wait)> {
         self.waiting.iter().filter_map(|(pod, judgement)| Some((*pod, judgement.wait.as_ref()?)))
     }
+}
+
+/// Says when Karpenter deletes a pod whose eviction is still refused.
+fn add_deadline_of_karpenter(cluster: &Cluster, node: &Node, pod: &Pod, wait: &mut Wait) {
+    let claim = cluster.intermediaries().node_claims.get(&node.name);
+    let Some(end) = claim.and_then(|claim| claim.drain_ends_at).filter(|_| !pod.terminating()) else {
+        return;
+    };
+    wait.message = compose!(
+        "{} Karpenter deletes the pod at {} whatever its PDB says, because of the terminationGracePeriod of its NodeClaim.",
+        wait.message,
+        after(end, -SignedDuration::from_secs(pod.grace_seconds.into()))
+    );
 }
 
 /// Returns why evictions do not help, if the pod has come back to its cordoned node.

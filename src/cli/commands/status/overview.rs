@@ -91,7 +91,7 @@ fn has_overdue_move(cluster: &Cluster, now: Timestamp) -> bool {
 
 pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {
     source.ensure_all_namespaces()?;
-    let cluster = match source.read(&Scope::All).await {
+    let mut cluster = match source.read(&Scope::All).await {
         Err(error) if request_errors::is_forbidden(&error) => anyhow::bail!(
             "status reads all namespaces, whatever -n says, and you may not do that. To see what holds the pods of one namespace, run: \
              kubectl drainplan explain --all -n {}",
@@ -107,6 +107,13 @@ pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {
         "no node was found, so it is not known which ones are being drained: status needs the permission to list nodes, or files \
          that have them"
     );
+    if let Source::Live(live) = source
+        && cluster.nodes_with_drain_sign().any(|node| node.is_of_karpenter())
+    {
+        let mut known = cluster.intermediaries().clone();
+        known.node_claims = live.read_kind("nodeclaims").await.node_claims;
+        cluster.set_intermediaries(known);
+    }
     let plans = source.plans().await?;
     let health = Health::of(source, &cluster, plans.as_deref()).await;
     let mut running: Vec<DrainPlan> = plans.into_iter().flatten().filter_map(|plan| plan.0.ok()).collect();

@@ -69,6 +69,7 @@ const QUOTA: &[&str] = &["spec.hard", "spec.scopes", "spec.scopeSelector", "stat
 const VOLUME_CLAIM: &[&str] = &["metadata.deletionTimestamp"];
 const NODE_CLAIM: &[&str] = &[
     "metadata.creationTimestamp",
+    "metadata.deletionTimestamp",
     "spec.terminationGracePeriod",
     "spec.expireAfter",
     "status.nodeName",
