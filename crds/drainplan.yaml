@@ -1487,7 +1487,8 @@ spec:
                   What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
                   The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
                   the value begins with the check. If a failed node stops the plan, the value names that node.
-                  If a preflight finds blocked nodes without such pods, the value is their number. A plan that waits has here what would block its run.
+                  If a preflight finds blocked nodes without such pods, the value is their number. While a plan waits, the value names what
+                  would block its next run.
                 type: string
               budgets:
                 description: >-

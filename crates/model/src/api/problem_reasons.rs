@@ -21,6 +21,8 @@ reasons! {
         /// At the end of the run, all replicas of a workload were on one node. In a repeating plan, the warning ends when they have
         /// spread.
         ReplicasShareNode,
+        /// Several workloads would block the next run, and `pods.surge` would get them through. See docs/reference/moves.md.
+        MovesWouldHelp,
         /// The plan is suspended.
         Suspended,
         /// The plan is being deleted, and waits for its nodes or Jobs.

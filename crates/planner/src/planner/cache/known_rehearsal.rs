@@ -38,6 +38,8 @@ pub struct Obstacle {
     pub workload: String,
     /// An example with the remedy. It has no nodes yet.
     pub problem: Problem,
+    /// Whether `pods.surge` would free the example.
+    pub would_move: bool,
     /// All pods of the node that have this cause, if it is a loss.
     pub refused: Vec<Arc<Pod>>,
 }

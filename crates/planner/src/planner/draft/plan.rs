@@ -1,5 +1,6 @@
 //! The decision for one plan while it is being made: what is known about the plan, and what it will do.
 
+use super::evictable_pods::JudgedPod;
 use super::findings::{Findings, Stall};
 use super::hold::{Hold, Scope};
 use super::parts::{Actions, EvictableByNode, Notes, Targets, Waiting};
@@ -63,7 +64,14 @@ impl<'a> PlanDraft<'a> {
 
     /// Whether a preflight has found that a node could be drained.
     pub fn passes_preflight(&self, node: &Text) -> bool {
-        self.is_preflight() && self.waiting.holds.get(node).is_some_and(|hold| hold.scope == Scope::Turn)
+        self.is_preflight()
+            && self.waiting.holds.get(node).is_some_and(|hold| hold.scope == Scope::Turn)
+            && !self.keeps_pod(node)
+    }
+
+    /// Whether a pod never leaves a node. With `whenBlocked: EvictOthers` the node starts all the same, and then fails.
+    pub fn keeps_pod(&self, node: &Text) -> bool {
+        self.pods.get(node).is_some_and(|pods| pods.pods.iter().any(JudgedPod::never_clears))
     }
 
     // --- runs: with `repeat: EachWindow` a new one starts whenever a window opens, with `WhenNeeded` when a node needs it ---

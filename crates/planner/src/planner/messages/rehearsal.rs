@@ -3,7 +3,7 @@
 use super::problems::{budgets_of, these_nodes};
 use super::remedies;
 use crate::api::words::{count, list, plural};
-use crate::api::{Message, Problem, Reason, compose, names};
+use crate::api::{Message, Problem, ProblemReason, Reason, Remedy, compose, names};
 use crate::cluster::Text;
 use crate::explain::Wait;
 
@@ -27,6 +27,17 @@ pub fn would_stay(namespace: &str, workload: &str, wait: &Wait) -> Problem {
         objects: budgets_of(wait.reason, namespace, &wait.budgets),
         ..Problem::error(wait.reason.as_str(), message)
     }
+}
+
+/// Offers the one change of the plan that frees several workloads. A single PDB is corrected by one command.
+pub fn moves_would_help(workloads: &[&String]) -> Option<Problem> {
+    workloads.get(1)?;
+    let message = compose!(
+        "{} could leave without a change of a PDB, if the replacements started first",
+        list(workloads)
+    );
+    let remedy = Remedy::edit_plan("set spec.pods.surge: WhenBlocked, and components.surge in the chart");
+    Some(Problem::info(ProblemReason::MovesWouldHelp, message.with(remedy)))
 }
 
 /// The summary about one cause.

@@ -271,7 +271,8 @@ fn preflight_passed(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<N
     {
         return None;
     }
-    let has_blocked = draft.waiting.holds.values().any(|hold| hold.reason.fails_preflight());
+    let has_blocked =
+        draft.waiting.holds.iter().any(|(node, hold)| hold.reason.fails_preflight() || draft.keeps_pod(node));
     // The pods of nodes that another plan holds are not checked.
     let has_unchecked =
         draft.waiting.holds.values().any(|hold| hold.scope != Scope::Turn && !hold.reason.needs_no_drain());

@@ -1,6 +1,6 @@
 //! The preflight of a plan that waits for a window or a signal, so that its status says today what would fail then.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
@@ -12,6 +12,7 @@ use crate::api::{
 };
 use crate::budget;
 use crate::cluster::{Node, Pod, Text};
+use crate::explain::Wait;
 use crate::memory::ExpectedCourse;
 use crate::planner::cache::known_rehearsal::{KnownRehearsal, Obstacle};
 use crate::planner::cache::long_preflight::CheckedNode;
@@ -238,7 +239,8 @@ fn obstacles(
         } else if counts(&cause, !is_lasting && is_being_moved(ctx, judged)) {
             let workload = workload_name(ctx.cluster, pod);
             let problem = messages::would_stay(&pod.namespace, &workload, wait);
-            found.push(Obstacle { cause, workload, problem, refused: Vec::from_iter(refused) });
+            let would_move = would_move(trial, ctx, pod);
+            found.push(Obstacle { cause, workload, problem, would_move, refused: Vec::from_iter(refused) });
         }
     }
     for obstacle in
@@ -256,9 +258,31 @@ fn obstacles(
         counts(cause, !ctx.taken.holders.is_empty())
     };
     if hold.reason.fails_preflight() && hold.ends > Ends::ByItself && is_own_cause {
-        found.push(of_hold(name, hold));
+        let mut obstacle = of_hold(name, hold);
+        if let Some((pod, wait)) = stranded(checked) {
+            let budgets: Vec<&str> = wait.budgets.iter().map(AsRef::as_ref).collect();
+            obstacle.cause = messages::cause(wait.reason.as_str(), &pod.namespace, &budgets);
+            obstacle.problem.objects = messages::budgets_of(wait.reason, &pod.namespace, &wait.budgets);
+        }
+        found.push(obstacle);
     }
     found
+}
+
+/// Returns a pod that blocks its node, because the replacements that its budget would wait for find no room.
+fn stranded(checked: &CheckedNode) -> Option<(&Pod, &Wait)> {
+    let pods = checked.pods.as_ref().filter(|_| checked.hold.reason == NodeReason::Blocked)?;
+    let mut waits =
+        pods.pods.iter().filter_map(|judged| Some((&*judged.pod, judged.judgement.wait.as_ref()?)));
+    waits.find(|(_, wait)| wait.reason == Reason::ReplacementPending)
+}
+
+/// Whether `pods.surge` would free a pod, and the plan lacks that setting.
+fn would_move(trial: &PlanDraft<'_>, ctx: &Context<'_>, pod: &Pod) -> bool {
+    let (explainer, policy) = (&ctx.explainer, &trial.policy);
+    !policy.surges()
+        && explainer.refused_losses(pod, policy).is_empty()
+        && explainer.need(pod, policy).is_some_and(|need| explainer.movable(pod, policy, need).is_ok())
 }
 
 /// Returns the budget that would hold a pod if the run met its autoscaler at the minimum, as a run at night does.
@@ -274,6 +298,7 @@ fn at_minimum(trial: &PlanDraft<'_>, ctx: &Context<'_>, judged: &JudgedPod) -> O
         cause: messages::cause(wait.reason.as_str(), &pod.namespace, &budgets),
         problem: messages::would_stay(&pod.namespace, &workload, &wait),
         workload,
+        would_move: false,
         refused: Vec::new(),
     })
 }
@@ -283,7 +308,13 @@ fn of_hold(name: &Text, hold: &Hold) -> Obstacle {
     let is_of_node = matches!(hold.scope, Scope::Unavailable | Scope::Node);
     let message = if is_of_node { messages::of_nodes(&[name], &hold.message) } else { hold.message.clone() };
     let problem = Problem::error(cause, message);
-    Obstacle { cause: cause.to_owned(), workload: String::new(), problem, refused: Vec::new() }
+    Obstacle {
+        cause: cause.to_owned(),
+        workload: String::new(),
+        problem,
+        would_move: false,
+        refused: Vec::new(),
+    }
 }
 
 /// Returns a pod as it would be judged when the pods before it have left.
@@ -350,6 +381,9 @@ fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, 
         });
         foreseen.problems.push(Problem::error(reason, "").titled(summary));
         foreseen.problems.extend(blockers.into_iter().take(MAX_EXPLAINED));
+        let movable = known.blocked.values().flatten().filter(|obstacle| obstacle.would_move);
+        let movable: BTreeSet<&String> = movable.map(|obstacle| &obstacle.workload).collect();
+        foreseen.problems.extend(messages::moves_would_help(&Vec::from_iter(movable)));
     }
     if known.unseen.is_empty() {
         known.inherited = Foreseen::default();
