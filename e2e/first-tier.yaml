@@ -24,6 +24,7 @@ restarts: 243
 deletion at the deadline: 240
 pods that tolerate the cordon: 245
 labels of tenants: 254
+Events for tenants: 581
 room for replacements: 340
 
 # Order and time

@@ -66,6 +66,7 @@ mod storm;
 mod support;
 mod surge;
 mod team_questions;
+mod tenants;
 mod terminal;
 mod unblock;
 mod versions;
@@ -131,6 +132,7 @@ pub fn tests() -> Result<Vec<Test>> {
         standing::cases(),
         rehearsal::cases(),
         budget_warning::cases(),
+        tenants::cases(),
         team_questions::cases(),
         dump::cases(),
         bad_updates::cases(),
