@@ -149,7 +149,7 @@ docs: # Writes the generated pages of docs/reference from the code, the chart's 
 	@$(STAGE) "reference of the metrics" env MAKE_DOCS=1 $(TEST) --lib -- metrics::tests::page::
 
 # Fuzz runs without SEED use the seeds from 1 on, then a fifth as many steps from a random seed, which is printed.
-.PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks beside-kubectl beside-loop rolls outages losses moves restarts agreement
+.PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks beside-kubectl beside-loop rolls outages losses moves restarts answers
 fuzz: # Simulates random drains with faults and checks the invariants after every step. [STEPS=50000 SEED=n DIGESTS=1]
 	@$(STAGE) "build" $(FUZZ) --no-run
 	@STEPS=$(or $(STEPS),50000) SEED=$(SEED) $(FUZZ) -- fuzz
@@ -167,8 +167,8 @@ beside-loop: # Reboots random clusters by a plan and by a plain loop, and compar
 rolls: # Lets plans say when a model of Karpenter replaces nodes, with good and bad images. [CLUSTERS=60 SEED=n TRACE=chat]
 	@$(STAGE) "rolls of images" env CLUSTERS=$(or $(CLUSTERS),60) SEED=$(SEED) $(FUZZ) -- rolls
 
-agreement: # Compares what each preview, the status and the Events say about tenants with the run. [CLUSTERS=200 SEED=n]
-	@$(STAGE) "answers beside runs" env CLUSTERS=$(or $(CLUSTERS),200) SEED=$(SEED) $(FUZZ) -- agreement
+answers: # Compares what each preview, the status and the Events say about tenants with the run. [CLUSTERS=200 SEED=n]
+	@$(STAGE) "answers beside runs" env CLUSTERS=$(or $(CLUSTERS),200) SEED=$(SEED) $(FUZZ) -- answers
 
 impacts: # Compares the impact of a plan with its run, in random small clusters. [CLUSTERS=1000 SEED=n]
 	@$(STAGE) "impacts beside runs" env CLUSTERS=$(or $(CLUSTERS),1000) SEED=$(SEED) $(FUZZ) -- impacts
@@ -185,18 +185,18 @@ moves: # Lets two helpers start replacements first for two drainers, with rollou
 restarts: # Lets two plans and unblock --restart empty one pool, with stale watches, priorities and kills. [CLUSTERS=300 SEED=n]
 	@$(STAGE) "restarts" env CLUSTERS=$(or $(CLUSTERS),300) SEED=$(SEED) $(FUZZ) -- restarts
 
-fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters, beside-kubectl, impacts, outages, moves and restarts for 40, beside-loop and agreement for 20, rolls for 15 and losses for 4, from seed 1 on.
+fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters, beside-kubectl, impacts, outages, moves and restarts for 40, beside-loop and answers for 20, rolls for 15 and losses for 4, from seed 1 on.
 	@$(STAGE) "fuzz: 60,000 steps, 600 clusters" env STEPS=60000 CLUSTERS=600 SEED=1 $(FUZZ) -- fuzz outlooks
 	@$(MAKE) beside-kubectl impacts outages moves restarts CLUSTERS=40 SEED=1
-	@$(MAKE) beside-loop agreement CLUSTERS=20 SEED=1
+	@$(MAKE) beside-loop answers CLUSTERS=20 SEED=1
 	@$(MAKE) rolls CLUSTERS=15 SEED=1
 	@$(MAKE) losses CLUSTERS=4 SEED=1
 
-fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters, beside-kubectl, impacts, agreement, moves and restarts for 2,000, beside-loop for 500, and losses for 200.
+fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters, beside-kubectl, impacts, answers, moves and restarts for 2,000, beside-loop for 500, and losses for 200.
 	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(LONG_FUZZ) -- fuzz outlooks
 	@$(STAGE) "plans beside kubectl" env CLUSTERS=2000 $(LONG_FUZZ) -- beside-kubectl
 	@$(STAGE) "plans beside a loop" env CLUSTERS=500 $(LONG_FUZZ) -- beside-loop
-	@$(STAGE) "impacts beside runs" env CLUSTERS=2000 $(LONG_FUZZ) -- impacts agreement
+	@$(STAGE) "impacts beside runs" env CLUSTERS=2000 $(LONG_FUZZ) -- impacts answers
 	@$(STAGE) "replacements that start first" env CLUSTERS=2000 $(LONG_FUZZ) -- moves restarts
 	@$(STAGE) "plans that lose nothing" env CLUSTERS=200 $(LONG_FUZZ) -- losses
 

@@ -55,7 +55,7 @@ fn status_says_when_karpenter_deletes_a_blocked_pod() {
     says("status --from answers/auto-mode-stuck.json", 3, &["Karpenter deletes the pod at", "22:01"]);
     let unlimited = json!({"spec": {"terminationGracePeriod": null}});
     let from = variant("answers/auto-mode-stuck.json", "unlimited", |objects| {
-        merge(objects, "NodeClaim", &unlimited)
+        merge(objects, "NodeClaim", &unlimited);
     });
     assert!(!says(&format!("status {from}"), 3, &["NeverClears"]).contains("Karpenter deletes"));
 }

@@ -16,7 +16,7 @@
     reason = "a program reads variables and prints"
 )]
 
-mod agreement;
+mod answers;
 mod beside_loop;
 mod chance;
 mod coverage;
@@ -73,7 +73,7 @@ const SUITES: &[(&str, Suite)] = &[
     ("beside-kubectl", || report(&kubectl::compare(seed(), clusters(40)))),
     ("beside-loop", || report(&beside_loop::compare(seed(), clusters(20)))),
     ("rolls", || report(&rolls::run(seed(), clusters(60)))),
-    ("agreement", || report(&agreement::run(seed(), clusters(20)))),
+    ("answers", || report(&answers::run(seed(), clusters(20)))),
     ("impacts", || report(&impacts::compare(seed(), clusters(40)))),
     ("outages", || report(&outages::run(seed(), clusters(40)))),
     ("losses", || report(&losses::run(seed(), clusters(10)))),
