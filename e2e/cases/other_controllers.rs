@@ -179,7 +179,7 @@ async fn with_a_slow_operator(play: &Play) -> Result<()> {
             json!({"metadata": {"name": "data", "ownerReferences": [owner]}, "spec": spec}),
         )
         .await?;
-    namespace.deployment("data", 1, &play.template()).await?;
+    namespace.stateful_set("data", 1, &play.template()).await?;
     namespace.all_ready("data", 1).await?;
     namespace.budget_allows("data", 1, 0).await?;
     let nodes = play.env.record_nodes().await?;
