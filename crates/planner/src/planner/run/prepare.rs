@@ -63,13 +63,14 @@ fn check_crd(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if fields.is_empty() {
         return;
     }
-    if draft.is_preflight() || fields.iter().all(|field| fields::is_report(field)) {
+    let needed: Vec<String> = fields.iter().filter(|field| !fields::is_report(field)).cloned().collect();
+    if draft.is_preflight() || needed.is_empty() {
         draft
             .notes
             .problems
             .push(Problem::warning(WarningReason::StatusPruned, messages::outdated_crd(fields, false)));
     } else {
-        draft.stall(StallReason::OutdatedCrd, messages::outdated_crd(fields, true));
+        draft.stall(StallReason::OutdatedCrd, messages::outdated_crd(&needed, true));
         // The pending nodes get their whole time when the CRD is right.
         draft.state.idle_since = None;
     }
