@@ -229,6 +229,7 @@ async fn a_pdb_blocks(
         .shows("PDBs that will block the next drain A", &[&format!("web NeverAllows {} 1", env.name)])
         .await?;
     board.shows("Nodes that PDBs keep from being drained A", &[&format!("{pdb} 1")]).await?;
+    board.shows("Nodes that no drain could empty today A", &["BudgetNeverAllows 1"]).await?;
     // The cordons keep the other nodes from starting first.
     open_window.await?;
     board.lists("PDBs that block a drain now A", &[&pdb], |seconds| seconds > 0.0).await?;
@@ -238,6 +239,7 @@ async fn a_pdb_blocks(
     for other in others {
         env.set_cordon(other, false).await?;
     }
+    board.shows("Nodes that no drain could empty today A", &["BudgetNeverAllows 0"]).await?;
     board.shows("PDBs that block a drain now A", &[]).await
 }
 
