@@ -846,6 +846,7 @@
   unit: the server refuses to store a negative allowance (422)
 
 - row: AwaitingReplacement/WillClear
+  when: the plan has pods.unbudgetedWait
   message: >-
     No PDB selects this pod, so the plan evicts the pods of Deployment free one at a time (spec.pods.unbudgeted). The
     next eviction waits for free-‹6c9d7f8b54-x2k1p› on node-spare to be Ready, at most until ‹2026-12-01T10:02:00Z›

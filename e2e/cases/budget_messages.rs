@@ -179,7 +179,7 @@ async fn explains_waits_for_slow_replacements(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("web", 2, 1).await?;
     let [spare] = env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", with_pods(&nodes, "15m", json!({"unbudgeted": "OneAtATime"}))).await?;
+    let plan = env.plan("plan", with_pods(&nodes, "15m", json!({"unbudgetedWait": "2m"}))).await?;
     env.shows_and_explains("BudgetExhausted/WillClear", &plan, "web-").await?;
     env.shows("AwaitingReplacement/WillClear", &plan, "free-").await?;
     // Both workloads are drained further when the replacements are Ready.
