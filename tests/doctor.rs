@@ -156,11 +156,22 @@ fn ends_with_what_was_not_checked() {
 
 #[test]
 fn passes_the_budget_of_a_part_that_its_chart_does_not_render() {
-    let release = "app.kubernetes.io/instance: bus";
-    let of_brokers = budget("maxUnavailable: 1").replace("app: web", &format!("{release}, part: broker"));
-    let chart = deployment(3).replace("app: web", release) + &of_brokers;
-    assert_eq!(Folder::new("chart", &[("all.yaml", &chart)]).doctor(&["--strict"]).0, 0);
-    Folder::new("chart", &[("all.yaml", &(deployment(3) + &of_brokers))]).says(3, &["NoPods"]);
+    let labels =
+        |component| format!("app.kubernetes.io/instance: bus, app.kubernetes.io/component: {component}");
+    let chart = |selector: &str| {
+        let of_brokers = budget("maxUnavailable: 1")
+            .replace("app: web", selector)
+            .replace("name: web", "name: bus-broker");
+        Folder::new(
+            "chart",
+            &[("all.yaml", &(deployment(3).replace("app: web", &labels("controller")) + &of_brokers))],
+        )
+    };
+    assert_eq!(chart(&labels("broker")).doctor(&["--strict"]).0, 0);
+    let of_operator = labels("broker") + ", app.kubernetes.io/managed-by: operator";
+    for unknown in [labels("controler"), of_operator] {
+        chart(&unknown).says(3, &["NoPods"]);
+    }
 }
 
 #[test]

@@ -23,7 +23,7 @@ use crate::cli::read::source;
 use crate::cli::terminal::output::{Outcome, warn};
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table;
-use crate::cluster::{BudgetKey, Cluster, Dump, Manifest, Notes, Operator, OwnerRef, Pdb};
+use crate::cluster::{BudgetKey, Cluster, Dump, Labels, Manifest, Notes, Operator, OwnerRef, Pdb, Text};
 use crate::explain::BudgetProblem;
 
 /// Why a budget is not checked if a number of pods is a variable without a default.
@@ -393,15 +393,25 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, twin: Option<&Pdb>, now: Timest
     unknown(budget, "NoPods", "No workload in the files has a pod that it selects")
 }
 
-/// Whether the files have the Helm release of a budget that lets pods go. Some charts write a budget for a part that is switched off.
+/// Whether a budget that lets pods go is for a part of a chart that is switched off, as `kafka-broker` is beside `kafka-controller`. Its name
+/// ends with the component that it selects, and the rest of its selector matches the pods of another component.
 fn is_for_absent_part(cluster: &Cluster, budget: &Pdb) -> bool {
-    const RELEASE: &str = "app.kubernetes.io/instance";
-    let mut wishes = budget.selector.iter().flat_map(|selector| &selector.requirements);
-    let Some(wish) = wishes.find(|wish| *wish.key == *RELEASE && wish.operator == Operator::In) else {
-        return false;
+    const COMPONENT: &str = "app.kubernetes.io/component";
+    let wishes = budget.selector.iter().flat_map(|selector| &selector.requirements);
+    let (components, others): (Vec<_>, Vec<_>) = wishes.cloned().partition(|wish| *wish.key == *COMPONENT);
+    let is_in_name = |value: &Text| budget.name.ends_with(&format!("-{value}"));
+    let is_named =
+        components.iter().any(|wish| wish.operator == Operator::In && wish.values.iter().all(is_in_name));
+    let is_of_chart = |labels: &Labels| {
+        labels.get(COMPONENT).is_some()
+            && others
+                .iter()
+                .all(|wish| wish.operator.holds(labels.get(&wish.key), |value| wish.values.contains(value)))
     };
-    let mut releases = cluster.pods_in(&budget.namespace).filter_map(|pod| pod.labels.get(RELEASE));
-    budget.max_unavailable.is_some() && releases.any(|release| wish.values.contains(release))
+    budget.max_unavailable.is_some()
+        && is_named
+        && !others.is_empty()
+        && cluster.pods_in(&budget.namespace).any(|pod| is_of_chart(&pod.labels))
 }
 
 fn by_status(budget: &Pdb) -> Assessment {
