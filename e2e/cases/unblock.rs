@@ -35,6 +35,7 @@ pub fn cases() -> Vec<Case> {
         own!(563, the_controller_helps_in_the_selected_namespaces),
         own!(565, restarts_what_cannot_run_twice_and_starts_nothing_for_a_cordon),
         own!(566, says_when_it_loses_the_server_and_which_pods_it_leaves),
+        shared!(582, commands_say_what_their_user_may_not_read),
         slow!(564, the_chart_limits_the_controller_to_the_selected_namespaces),
     ]
 }
@@ -147,6 +148,7 @@ async fn lets_kubectl_drain_pass_each_kind_of_budget(env: CaseEnv) -> Result<()>
     env.namespace.budget_allows("with-job", 2, 0).await?;
 
     let watched = Recorder::start(env.namespace.pods(), None).await?;
+    let events = Recorder::start(Api::<Event>::namespaced(env.client(), &env.name), None).await?;
     let unblock = Unblock::start(&env).await?;
     // kubectl does not repeat the eviction of a pod under two PDBs. No pod of this node can be evicted, so the cordon starts their moves.
     env.set_cordon(&a, true).await?;
@@ -156,6 +158,7 @@ async fn lets_kubectl_drain_pass_each_kind_of_budget(env: CaseEnv) -> Result<()>
     let printed = unblock.interrupt().await?;
     drained.context(printed.clone())?;
     ensure!(printed.ends_with("replacements first.\n"), "{printed}");
+    event(&events, "PodMoving", "Deployment none-of-three").await?;
     for (app, replicas, _) in kinds {
         let replicas = usize::try_from(replicas)?;
         ensure_always_ready(&watched, app, if app == "crashing" { 0 } else { replicas })?;
@@ -441,4 +444,30 @@ async fn apply_components(env: &CaseEnv, selector: &str, has_surge: bool) -> Res
     std::fs::write(&file, command(helm).await?)?;
     env.installation.testbed.kubectl(&["apply", "--server-side", "-f", &file.display().to_string()]).await?;
     in_effect::rules(env.client()).await
+}
+
+/// Without the rights, `forecast -n` gives no advice to use `-n`, and `unblock --dry-run` promises no move. `dump` refuses a misspelt namespace.
+async fn commands_say_what_their_user_may_not_read(env: CaseEnv) -> Result<()> {
+    env.nodes(["a"], 110).await?;
+    blocked(&env, "web").await?;
+    env.nodes(["spare"], 110).await?;
+    let kubeconfig = env.installation.kubeconfig_of(&env.name, "default").await?;
+    let says = async |arguments: &[&str], code: i32, part: &str| {
+        let output = ended(start(&kubeconfig, "alice", arguments)?).await?;
+        let words = text(&output).split_whitespace().collect::<Vec<_>>().join(" ");
+        ensure!(output.status.code() == Some(code) && words.contains(part), "{}: {words}", output.status);
+        Ok(())
+    };
+    says(&["forecast", "-n", &env.name], 1, "whatever -n says").await?;
+
+    let (testbed, role) = (&env.installation.testbed, env.named("no-quotas"));
+    let kinds = "--resource=nodes,namespaces,pods,services,replicationcontrollers,poddisruptionbudgets,replicasets,deployments,\
+                 statefulsets,daemonsets,jobs,horizontalpodautoscalers";
+    testbed.kubectl(&["create", "clusterrole", &role, "--verb=get,list,watch", kinds]).await?;
+    let (role_flag, account) =
+        (format!("--clusterrole={role}"), format!("--serviceaccount={}:default", env.name));
+    testbed.kubectl(&["create", "clusterrolebinding", &role, &role_flag, &account]).await?;
+    in_effect::rules(env.client()).await?;
+    says(&["unblock", "--dry-run", "-n", &env.name], 3, &format!("? {}/web", env.name)).await?;
+    says(&["dump", "-n", &env.named("misspelt")], 1, "there is no namespace").await
 }

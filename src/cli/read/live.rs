@@ -28,6 +28,7 @@ use crate::controller::transport::{intermediaries, scales};
 
 /// The user agent, which the audit log shows.
 pub const USER_AGENT: &str = concat!("kubectl-drainplan/", env!("CARGO_PKG_VERSION"));
+pub const QUOTAS: &str = "resourcequotas";
 /// How many scales are read at the same time.
 const MAX_PARALLEL: usize = 8;
 /// A kind whose page takes longer counts as not read.
@@ -159,8 +160,28 @@ impl Live {
 
     /// Adds the webhooks, quotas and all else that has a say when pods are replaced. They are read as from a dump, so both give one answer.
     pub async fn read_intermediaries(&self, cluster: &mut Cluster) {
-        let kinds: Vec<DumpedKind> =
-            DumpedKind::all().into_iter().filter(DumpedKind::is_intermediary).collect();
+        let read = self.read_dumped(cluster, DumpedKind::is_intermediary).await;
+        cluster.set_intermediaries(read);
+    }
+
+    /// Adds the ResourceQuotas, and keeps the other intermediaries.
+    pub async fn read_quotas(&self, cluster: &mut Cluster) {
+        let mut known = cluster.intermediaries().clone();
+        known.admission.quotas =
+            self.read_dumped(cluster, |kind| kind.plural == QUOTAS).await.admission.quotas;
+        cluster.set_intermediaries(known);
+    }
+
+    /// Adds the NodeClaims, and keeps the other intermediaries.
+    pub async fn read_node_claims(&self, cluster: &mut Cluster) {
+        let mut known = cluster.intermediaries().clone();
+        known.node_claims = self.read_dumped(cluster, |kind| kind.plural == "nodeclaims").await.node_claims;
+        cluster.set_intermediaries(known);
+    }
+
+    /// Returns the intermediaries of some kinds, and notes in the cluster what could not be read.
+    async fn read_dumped(&self, cluster: &mut Cluster, is_meant: fn(&DumpedKind) -> bool) -> Intermediaries {
+        let kinds: Vec<DumpedKind> = DumpedKind::all().into_iter().filter(is_meant).collect();
         let lists = join_all(kinds.iter().map(|kind| self.read_fields(kind))).await;
         let mut files = Files::default();
         for (kind, objects) in kinds.iter().zip(lists) {
@@ -174,19 +195,8 @@ impl Live {
             }
         }
         let (read, _) = files.finish();
-        cluster.set_intermediaries(read.intermediaries().clone());
-        cluster.unread.objects.extend(read.unread.objects);
-    }
-
-    /// Returns the intermediaries of one kind, such as `resourcequotas`. There are none if they cannot be listed.
-    pub async fn read_kind(&self, plural: &str) -> Intermediaries {
-        let mut files = Files::default();
-        if let Some(kind) = DumpedKind::all().into_iter().find(|kind| kind.plural == plural) {
-            for object in self.read_fields(&kind).await.into_iter().flatten() {
-                files.add_object_of(kind.plural, 1, &object);
-            }
-        }
-        files.finish().0.intermediaries().clone()
+        cluster.unread.objects.extend_from_slice(&read.unread.objects);
+        read.intermediaries().clone()
     }
 
     /// Returns the objects of a kind with the fields that a dump has; `None` if they cannot be listed.

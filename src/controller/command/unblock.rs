@@ -26,7 +26,9 @@ use crate::controller::transport::rate_limit::RateLimit;
 use crate::controller::transport::watch::{self as watches, Reach};
 use crate::controller::transport::{intermediaries, karpenter, permissions};
 use crate::memory::{Permission, Right};
-use crate::planner::{HelpedWorkload, Helper, HelperMode, PodDeletion, PodPatch, Request, Settings};
+use crate::planner::{
+    HelpedWorkload, Helper, HelperMode, Namespaces, PodDeletion, PodPatch, Request, Settings,
+};
 use crate::reconciler::{Failure, Now, Outcome, PlanChange, Reconciler};
 
 /// After this time without a sign of life a watch hangs.
@@ -62,8 +64,8 @@ pub struct Unblocker {
     reconciler: Reconciler,
     observations: mpsc::Receiver<Observation>,
     worker: ApiWorker,
-    /// Tells the teams about moves and restarts, until `events_end` is cancelled.
-    publisher: Publisher,
+    /// Tells the teams about moves and restarts until `events_end` is cancelled, if the user may create Events.
+    publisher: Option<Publisher>,
     events_end: CancellationToken,
     events_sent: JoinSet<()>,
     in_progress: JoinSet<Outcome>,
@@ -95,6 +97,13 @@ impl Unblocker {
                 unread.push(resource);
             }
         }
+        let events = ("events.k8s.io", "events", None, "create");
+        let only_namespace = match &helper.namespaces {
+            Namespaces::Named(names) if names.len() == 1 => names.first().map(|name| &**name),
+            _ => None,
+        };
+        let may_publish =
+            permissions::check_access(&client, events, only_namespace).await? == Permission::Granted;
         let health = Health::new(MAX_SILENCE, ObjectKind::ALL.map(ObjectKind::name));
         let mut tasks = BackgroundTasks::default();
         let (observe, observations) =
@@ -113,7 +122,7 @@ impl Unblocker {
         let (events_end, mut events_sent) = (CancellationToken::new(), JoinSet::new());
         events_sent.spawn(events.run(events_end.clone().cancelled_owned()));
         let mut this = Self {
-            publisher,
+            publisher: may_publish.then_some(publisher),
             events_end,
             events_sent,
             worker: ApiWorker::plain(client.clone(), receiver, metrics.clone()),
@@ -329,8 +338,8 @@ impl Unblocker {
             _ => None,
         };
         let events = self.reconciler.conclude(outcome, self.now());
-        if let Some(events) = events {
-            plan_events::publish(&self.publisher, self.cluster(), &mut EventCooldown::default(), events);
+        if let Some((events, publisher)) = events.zip(self.publisher.as_ref()) {
+            plan_events::publish(publisher, self.cluster(), &mut EventCooldown::default(), events);
         }
         news
     }

@@ -110,9 +110,7 @@ pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {
     if let Source::Live(live) = source
         && cluster.nodes_with_drain_sign().any(|node| node.is_of_karpenter())
     {
-        let mut known = cluster.intermediaries().clone();
-        known.node_claims = live.read_kind("nodeclaims").await.node_claims;
-        cluster.set_intermediaries(known);
+        live.read_node_claims(&mut cluster).await;
     }
     let plans = source.plans().await?;
     let health = Health::of(source, &cluster, plans.as_deref()).await;

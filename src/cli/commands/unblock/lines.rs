@@ -15,14 +15,26 @@ pub const FOOTER: &str = "No workload or PDB is changed. Press Ctrl-C when the d
 const DISCONNECTED: &str = "The API server does not answer. No move or restart begins or ends until it does, and the extra pods go on serving.";
 const SAME_NAME: &str = "kubectl drain knows a pod only by its name. If it still tries to evict a restarted pod of a StatefulSet, its node is \
                          already empty: interrupt that drain, and run it again.";
+const QUOTAS_UNREAD: &str = "The ResourceQuotas could not be listed, and a full one would refuse a replacement. \
+                             manifests/plugin/unblock-role.yaml has the rights.";
 /// Longer names push their row to the right.
 const MAX_NAME: usize = 40;
+
+/// How a workload does. The worst comes first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Mark {
+    Blocked,
+    /// Its pods are deleted.
+    Costly,
+    Unchecked,
+    Waiting,
+    Fine,
+}
 
 /// A workload in a few words.
 #[derive(Clone, PartialEq)]
 struct Row {
-    /// The worst comes first.
-    rank: u8,
+    mark: Mark,
     name: String,
     text: String,
     /// What would free a workload that stays blocked.
@@ -30,26 +42,29 @@ struct Row {
 }
 
 impl Row {
-    fn new(rank: u8, workload: &HelpedWorkload, text: &str) -> Self {
+    fn new(mark: Mark, workload: &HelpedWorkload, text: &str) -> Self {
         let name = visible_line(&format!("{}/{}", workload.namespace, workload.name)).into_owned();
-        Self { rank, name, text: visible_line(text).into_owned(), remedy: remedies::restart(workload) }
+        Self { mark, name, text: visible_line(text).into_owned(), remedy: remedies::restart(workload) }
     }
 
     /// Says what would happen in a drain.
     fn before(workload: &HelpedWorkload) -> Self {
         let (pods, budgets) = (count(workload.held_pods, "pod"), budgets(workload));
-        let (rank, text) = match (&workload.obstacle, &workload.restart) {
-            (Some(why), _) => return Self::new(0, workload, &format!("stays blocked by {budgets}: {why}")),
-            (None, Some(HelpedRestart { cause, cost, .. })) => {
-                (1, format!("restart of {pods} under {budgets}, one at a time, because {cause}; {cost}"))
+        let (mark, text) = match (&workload.obstacle, &workload.restart) {
+            (Some(why), _) => {
+                return Self::new(Mark::Blocked, workload, &format!("stays blocked by {budgets}: {why}"));
             }
+            (None, Some(HelpedRestart { cause, cost, .. })) => (
+                Mark::Costly,
+                format!("restart of {pods} under {budgets}, one at a time, because {cause}; {cost}"),
+            ),
             (None, None) if workload.deletes => (
-                1,
+                Mark::Costly,
                 format!(
                     "deletion of {pods} after the replacement has started, because {budgets} can allow no eviction"
                 ),
             ),
-            (None, None) => (3, format!("{pods} under {budgets}")),
+            (None, None) => (Mark::Fine, format!("{pods} under {budgets}")),
         };
         let paths = Vec::from_iter(&workload.empty_dirs);
         let volumes = if paths.is_empty() {
@@ -57,7 +72,7 @@ impl Row {
         } else {
             format!("; the emptyDir data in {} is lost", list(&paths))
         };
-        Self::new(rank, workload, &(text + &volumes))
+        Self::new(mark, workload, &(text + &volumes))
     }
 
     /// Says what happens now.
@@ -65,37 +80,40 @@ impl Row {
         let HelpedWorkload { extra_pods, ready_pods, allows_eviction, deletes, .. } = *workload;
         let (extra, held) = (count(extra_pods, "extra pod"), count(workload.held_pods, "pod"));
         let restarts = extra_pods == 0 && workload.restart.is_some();
-        let (rank, text) = match (&workload.obstacle, &workload.delay) {
+        let (mark, text) = match (&workload.obstacle, &workload.delay) {
             (Some(_), _) if extra_pods == 0 => return Self::before(workload),
             (_, Some(why)) if restarts => {
-                (2, format!("{held} to restart; the next one waits, because {why}"))
+                (Mark::Waiting, format!("{held} to restart; the next one waits, because {why}"))
             }
-            _ if restarts => (2, format!("{held} to restart")),
-            (_, Some(why)) if extra_pods == 0 => (2, format!("no replacement starts now: {why}")),
-            _ if extra_pods == 0 => (2, format!("{held} waiting")),
-            _ if allows_eviction && !deletes => (3, format!("{extra}; the PDB now allows an eviction")),
-            (_, Some(why)) if ready_pods == 0 => (2, format!("{extra}; {why}")),
+            _ if restarts => (Mark::Waiting, format!("{held} to restart")),
+            (_, Some(why)) if extra_pods == 0 => (Mark::Waiting, format!("no replacement starts now: {why}")),
+            _ if extra_pods == 0 => (Mark::Waiting, format!("{held} waiting")),
+            _ if allows_eviction && !deletes => {
+                (Mark::Fine, format!("{extra}; the PDB now allows an eviction"))
+            }
+            (_, Some(why)) if ready_pods == 0 => (Mark::Waiting, format!("{extra}; {why}")),
             _ if ready_pods == extra_pods && !deletes => (
-                2,
+                Mark::Waiting,
                 format!(
                     "{extra}; {} Ready, but the PDB allows no eviction now",
                     count(ready_pods, "replacement")
                 ),
             ),
-            _ => (2, format!("{extra}; {} Ready", count(ready_pods, "replacement"))),
+            _ => (Mark::Waiting, format!("{extra}; {} Ready", count(ready_pods, "replacement"))),
         };
-        Self::new(rank, workload, &text)
+        Self::new(mark, workload, &text)
     }
 
     fn lines(&self, width: usize, layout: &Layout) -> Vec<String> {
-        let (mark, style) = match self.rank {
-            0 => ("✗", Style::new().red()),
-            1 => ("!", Style::new().yellow()),
-            2 => ("…", Style::new()),
-            _ => ("✓", Style::new()),
+        let (sign, style) = match self.mark {
+            Mark::Blocked => ("✗", Style::new().red()),
+            Mark::Costly => ("!", Style::new().yellow()),
+            Mark::Unchecked => ("?", Style::new().yellow()),
+            Mark::Waiting => ("…", Style::new()),
+            Mark::Fine => ("✓", Style::new()),
         };
         let pen = Pen { layout, wording: layout.wording() };
-        let head = format!("{mark} {}  ", padded(&self.name, width));
+        let head = format!("{sign} {}  ", padded(&self.name, width));
         let mut lines = if head.chars().count() * 2 > layout.width {
             [vec![layout.paint(&style, head.trim_end())], pen.prose("    ", &style, &self.text, usize::MAX)]
                 .concat()
@@ -113,7 +131,7 @@ fn budgets(workload: &HelpedWorkload) -> String {
 
 /// Returns the lines of each row, the worst first.
 fn table(mut rows: Vec<Row>, layout: &Layout) -> Vec<Vec<String>> {
-    rows.sort_by_key(|row| row.rank);
+    rows.sort_by_key(|row| row.mark);
     let width = rows.iter().map(|row| row.name.chars().count()).max().unwrap_or(0).min(MAX_NAME);
     rows.iter().map(|row| row.lines(width, layout)).collect()
 }
@@ -135,12 +153,22 @@ fn of_nodes(nodes: &[String]) -> String {
 }
 
 /// Lists what the command would move and what it cannot, on any selected node.
-pub fn preview(nodes: &[String], workloads: &[HelpedWorkload], layout: &Layout) -> String {
+pub fn preview(
+    nodes: &[String],
+    workloads: &[HelpedWorkload],
+    quotas_unread: bool,
+    layout: &Layout,
+) -> String {
     let helped = workloads.iter().filter(|workload| workload.obstacle.is_none()).count();
     let mut restarted =
         workloads.iter().filter(|workload| workload.obstacle.is_none() && workload.restart.is_some());
     let restarts = restarted.clone().next().is_some();
-    let help = if restarts { "A move or a restart can free" } else { "A replacement can start first for" };
+    let can = if quotas_unread { "may" } else { "can" };
+    let help = if restarts {
+        format!("A move or a restart {can} free")
+    } else {
+        format!("A replacement {can} start first for")
+    };
     let verdict = match workloads.len() {
         0 => "No PDB needs help with its pods as they are now.".to_owned(),
         all if all == helped => format!("{help} {} that PDBs would hold in a drain.", count(all, "workload")),
@@ -149,7 +177,14 @@ pub fn preview(nodes: &[String], workloads: &[HelpedWorkload], layout: &Layout) 
     let mut lines = prose(&format!("{verdict} {}", of_nodes(nodes)), layout);
     if !workloads.is_empty() {
         lines.push(String::new());
-        lines.extend(table(workloads.iter().map(Row::before).collect(), layout).concat());
+        let row = |workload| match Row::before(workload) {
+            row if quotas_unread && row.mark == Mark::Fine => Row { mark: Mark::Unchecked, ..row },
+            row => row,
+        };
+        lines.extend(table(workloads.iter().map(row).collect(), layout).concat());
+    }
+    if quotas_unread {
+        lines.extend(prose(QUOTAS_UNREAD, layout));
     }
     if restarted.any(|workload| *workload.kind == *"StatefulSet") {
         lines.extend(prose(SAME_NAME, layout));
@@ -230,7 +265,7 @@ impl Told {
         let changed = self.0.values().filter(|row| before.get(&row.name) != Some(row)).cloned();
         let ended = before.keys().filter(|name| !self.0.contains_key(*name));
         let ended = ended.map(|name| Row {
-            rank: 3,
+            mark: Mark::Fine,
             name: name.clone(),
             text: "needs no more help".to_owned(),
             remedy: None,

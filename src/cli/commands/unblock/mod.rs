@@ -14,7 +14,7 @@ use crate::api::{PlanDuration, Reason};
 use crate::budget;
 use crate::cli::args::Global;
 use crate::cli::args::unblock::Unblock;
-use crate::cli::read::live::USER_AGENT;
+use crate::cli::read::live::{QUOTAS, USER_AGENT};
 use crate::cli::read::source::{self, Source};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, confirm, say, warn};
@@ -39,6 +39,9 @@ struct Preview {
     /// The workloads whose PDBs allow no eviction until their operators have moved the pods.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     left_to_operators: BTreeSet<String>,
+    /// Whether a move could be refused by a ResourceQuota that could not be listed.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    quotas_unread: bool,
 }
 
 /// What the command has done.
@@ -61,9 +64,7 @@ pub async fn run(global: &Global, arguments: &Unblock) -> anyhow::Result<Outcome
     let mut unblocker = Box::pin(Unblocker::start(live.target(), USER_AGENT, helper.clone())).await?;
     drop(spinner);
     let mut cluster = unblocker.cluster().clone();
-    let mut known = cluster.intermediaries().clone();
-    known.admission.quotas = live.read_kind("resourcequotas").await.admission.quotas;
-    cluster.set_intermediaries(known);
+    live.read_quotas(&mut cluster).await;
     let preview = Preview::of(&cluster, &helper, Timestamp::now())?;
     let has_budgets = cluster.karpenter.as_ref().is_some_and(|karpenter| !karpenter.budgets.is_empty());
     if !has_budgets
@@ -154,15 +155,18 @@ impl Preview {
         };
         let nodes = cluster.nodes().filter(|node| helper.nodes.matches(&node.labels));
         let operated = nodes.flat_map(|node| cluster.pods_on(&node.name)).filter(awaits_operator);
+        let workloads = preview_moves(&explainer, helper, cluster.nodes().map(AsRef::as_ref));
+        let is_moved = |it: &HelpedWorkload| it.obstacle.is_none() && it.restart.is_none();
         Ok(Self {
+            quotas_unread: cluster.unread.lacks(QUOTAS) && workloads.iter().any(is_moved),
             left_to_operators: operated.map(|pod| workload_name(cluster, pod)).collect(),
             leaving_nodes: leaving_nodes(cluster, helper),
-            workloads: preview_moves(&explainer, helper, cluster.nodes().map(AsRef::as_ref)),
+            workloads,
         })
     }
 
     fn text(&self, layout: &Layout) -> String {
-        lines::preview(&self.leaving_nodes, &self.workloads, layout)
+        lines::preview(&self.leaving_nodes, &self.workloads, self.quotas_unread, layout)
             + &lines::left_to_operators(&self.left_to_operators, layout)
     }
 }
@@ -173,7 +177,8 @@ fn leaving_nodes(cluster: &Cluster, helper: &Helper) -> Vec<String> {
 }
 
 fn listed(global: &Global, preview: &Preview) -> anyhow::Result<Outcome> {
-    let is_blocked = preview.workloads.iter().any(|workload| workload.obstacle.is_some());
+    let is_blocked =
+        preview.quotas_unread || preview.workloads.iter().any(|workload| workload.obstacle.is_some());
     Outcome::of(global.output, preview, if is_blocked { Exit::Blocked } else { Exit::Success }, || {
         preview.text(&Layout::new(global))
     })
