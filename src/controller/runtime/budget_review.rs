@@ -48,6 +48,9 @@ pub struct BudgetReview {
     /// The problems and the held nodes of the last review.
     last: Problems,
     last_held: HeldNodes,
+    /// Whether this review has met a budget whose scales were not read, and how many reviews have judged all budgets.
+    lacks_scales: bool,
+    whole_reviews: u8,
     /// The last event of each budget that has a problem, by its uid.
     sent: BTreeMap<Text, Sent>,
 }
@@ -81,7 +84,7 @@ pub struct ReviewResult {
     pub problems: Vec<(BudgetKey, Finding)>,
     /// How many nodes a budget keeps from ever being drained, or from being replaced by Karpenter.
     pub held_nodes: Vec<(BudgetKey, usize)>,
-    /// How many nodes are held, by reason. Each node counts once.
+    /// How many nodes are held, by reason. Each node counts once. It is empty until two reviews have judged all budgets.
     pub blocked_nodes: BTreeMap<Reason, usize>,
     /// The events that are due now.
     pub events: Vec<DueEvent>,
@@ -99,6 +102,8 @@ impl BudgetReview {
             held_nodes: BTreeMap::new(),
             last: BTreeMap::new(),
             last_held: BTreeMap::new(),
+            lacks_scales: false,
+            whole_reviews: 0,
             sent: BTreeMap::new(),
         })
     }
@@ -130,6 +135,8 @@ impl BudgetReview {
             unread.retain(|(_, owner)| cluster.scale(&owner.uid).is_none());
             if !unread.is_empty() {
                 scales.extend(unread);
+                self.lacks_scales = true;
+                self.held_nodes.extend(self.last_held.get(&key).cloned().map(|nodes| (key, nodes)));
                 continue;
             }
             for problem in explainer.problems(budget) {
@@ -164,6 +171,11 @@ impl BudgetReview {
         let mut blocked_nodes = BTreeMap::from([(Reason::BudgetNeverAllows, 0)]);
         for reason in still_held.flat_map(|(_, nodes)| nodes).collect::<BTreeMap<_, _>>().into_values() {
             *blocked_nodes.entry(*reason).or_default() += 1;
+        }
+        let is_whole = !std::mem::take(&mut self.lacks_scales);
+        self.whole_reviews = self.whole_reviews.saturating_add(is_whole.into());
+        if self.whole_reviews < 2 {
+            blocked_nodes.clear();
         }
         let sent_before = std::mem::take(&mut self.sent);
         let renewal = RENEWAL.min(self.interval / 2);
@@ -278,6 +290,16 @@ mod tests {
     }
 
     #[test]
+    fn no_number_of_blocked_nodes_is_known_before_the_second_review() {
+        let (mut review, good) = (BudgetReview::every(DAY).unwrap(), cluster(1));
+        let mut after =
+            |seconds| Some(review.step(&good, at(Duration::from_secs(seconds))).result?.blocked_nodes);
+        assert_eq!(after(0), Some(BTreeMap::new()));
+        assert_eq!(after(19), None, "too early for the next review");
+        assert_eq!(after(20), Some([(Reason::BudgetNeverAllows, 0)].into()));
+    }
+
+    #[test]
     fn a_problem_counts_when_two_reviews_find_it() {
         let mut review = BudgetReview::every(DAY).unwrap();
         let bad = cluster(0);
@@ -287,7 +309,6 @@ mod tests {
             result.map(|result| result.problems.into_iter().map(|(_, finding)| finding).collect::<Vec<_>>())
         };
         assert_eq!(problems(&bad, 0), Some(vec![]));
-        assert_eq!(problems(&bad, 0), None, "too early for the next review");
         assert_eq!(problems(&bad, 5), Some(vec![Finding::NeverAllows]));
         assert_eq!(problems(&good, 10), Some(vec![]));
         assert_eq!(problems(&bad, 15), Some(vec![]));

@@ -1,6 +1,7 @@
 //! Nodes that can never be emptied, because more pods of one PDB can only return there than that PDB can spare.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use super::explainer::Explainer;
 use super::judgement::{Judgement, Treatment, Wait};
@@ -24,9 +25,18 @@ impl<'a> Explainer<'a> {
     /// Returns the pods of each PDB whose evictions would be in vain: a replacement waits for the node, and the PDB then holds the next pod.
     #[must_use]
     pub fn held_by_ties(&self, node: &Node, policy: &PodPolicy) -> Vec<(Vec<&'a Pod>, Wait)> {
+        self.held_among(self.cluster().pods_on(&node.name), node, policy)
+    }
+
+    fn held_among(
+        &self,
+        pods: impl Iterator<Item = &'a Arc<Pod>>,
+        node: &Node,
+        policy: &PodPolicy,
+    ) -> Vec<(Vec<&'a Pod>, Wait)> {
         let cluster = self.cluster();
         let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<&Pod>)> = BTreeMap::new();
-        for pod in cluster.pods_on(&node.name) {
+        for pod in pods {
             if pod.ready
                 && !pod.terminating()
                 && pod.restart_policy == RestartPolicy::Always
@@ -52,7 +62,11 @@ impl<'a> Explainer<'a> {
     pub fn wait_for_ties(&self, pod: &Pod, policy: &PodPolicy) -> Option<Wait> {
         let cluster = self.cluster();
         let node = cluster.node(pod.node.as_ref()?).filter(|node| is_tied_to(cluster, pod, node))?;
-        let mut held = self.held_by_ties(node, policy).into_iter();
+        let budget = cluster.budgets_of(pod).next()?;
+        let is_sibling =
+            |other: &&Arc<Pod>| other.namespace == pod.namespace && budget.selects(&other.labels);
+        let mut held =
+            self.held_among(cluster.pods_on(&node.name).filter(is_sibling), node, policy).into_iter();
         held.find_map(|(pods, wait)| pods.iter().any(|other| other.uid == pod.uid).then_some(wait))
     }
 

@@ -347,7 +347,7 @@ fn encode_blocked_nodes(
     nodes: &BTreeMap<Reason, usize>,
     encoder: &mut DescriptorEncoder<'_>,
 ) -> Result<(), fmt::Error> {
-    let help = "The number of nodes that no drain could empty today because of a PDB. Each node counts for one reason.";
+    let help = "The number of nodes that no drain could empty today because of a PDB. Each node counts for one reason. The metric is absent until all PDBs have been reviewed twice.";
     let mut family = encoder.encode_descriptor("blocked_nodes", help, None, MetricType::Gauge)?;
     for (reason, nodes) in nodes {
         gauge(*nodes).encode(family.encode_family(&[("reason", reason.as_str())])?)?;
