@@ -2637,12 +2637,15 @@ spec:
                             description: One step that helps.
                             properties:
                               command:
-                                description: >-
-                                  A command that does it, as a list of arguments. It has no flags that select the
-                                  cluster.
+                                description: "Deprecated: use commandLine."
                                 items:
                                   type: string
                                 type: array
+                              commandLine:
+                                description: >-
+                                  A command that does it, as a line for a shell. It has no flags that select the
+                                  cluster.
+                                type: string
                               kind:
                                 description: |-
                                   The kind of action that the text suggests first.
@@ -2903,6 +2906,9 @@ spec:
                   - podsLeft
                   type: object
                 type: array
+              notes:
+                description: "Internal: the controller's own notes, as one line of JSON."
+                type: string
               observedGeneration:
                 description: Generation of the spec that this status describes.
                 format: int64
@@ -3018,12 +3024,15 @@ spec:
                             description: One step that helps.
                             properties:
                               command:
-                                description: >-
-                                  A command that does it, as a list of arguments. It has no flags that select the
-                                  cluster.
+                                description: "Deprecated: use commandLine."
                                 items:
                                   type: string
                                 type: array
+                              commandLine:
+                                description: >-
+                                  A command that does it, as a line for a shell. It has no flags that select the
+                                  cluster.
+                                type: string
                               kind:
                                 description: |-
                                   The kind of action that the text suggests first.
@@ -3166,12 +3175,15 @@ spec:
                         description: One step that helps.
                         properties:
                           command:
-                            description: >-
-                              A command that does it, as a list of arguments. It has no flags that select the
-                              cluster.
+                            description: "Deprecated: use commandLine."
                             items:
                               type: string
                             type: array
+                          commandLine:
+                            description: >-
+                              A command that does it, as a line for a shell. It has no flags that select the
+                              cluster.
+                            type: string
                           kind:
                             description: |-
                               The kind of action that the text suggests first.

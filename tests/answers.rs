@@ -127,3 +127,8 @@ fn a_message_names_the_rollout_and_not_its_replica_set() {
     });
     says(&format!("unblock --dry-run {from}"), 3, &["Rollout gate is not a Deployment"]);
 }
+
+#[test]
+fn budgets_marks_one_that_blocks_only_at_the_minimum_of_its_autoscaler() {
+    says("budgets -A --from hpa-day.json", 3, &["NeverAllows(later)"]);
+}

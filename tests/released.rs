@@ -11,7 +11,7 @@ use std::process::{Command, Output, Stdio};
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use drainplan::api::{DrainPlan, names};
+use drainplan::api::{DrainPlan, DrainPlanStatus, names};
 use drainplan::cluster::Node;
 use drainplan::planner::NodeRecord;
 use drainplan::planner::agent::{self, Machine, Step};
@@ -79,6 +79,10 @@ fn assert_has(read: &Value, stored: &Value, path: &str) {
     match stored {
         Value::Object(fields) => {
             for (name, field) in fields {
+                if name == "command" {
+                    assert_eq!(json!(shlex::split(read["commandLine"].as_str().unwrap())), *field, "{path}");
+                    continue;
+                }
                 let name = if name == "handedOff" { "maintenance" } else { name };
                 assert_has(&read[name], field, &format!("{path}.{name}"));
             }
@@ -105,7 +109,10 @@ fn stored_statuses_are_read_whole() {
         for plan in stored {
             let read: DrainPlan = serde_json::from_value(plan.clone()).unwrap();
             let path = format!("{} {}: status", release.display(), plan["metadata"]["name"]);
-            assert_has(&serde_json::to_value(read.status).unwrap(), &plan["status"], &path);
+            let written_again: DrainPlanStatus = serde_json::from_value(json!(read.status)).unwrap();
+            let mut fields = json!(written_again);
+            json_patch::merge(&mut fields, &json!(written_again.notes));
+            assert_has(&fields, &plan["status"], &path);
         }
     }
 }

@@ -113,7 +113,7 @@ async fn one_retry_ends_the_stop_after_a_power_cut(env: CaseEnv) -> Result<()> {
     for node in &all {
         set_crashing(&env, "agent", node, true).await?;
     }
-    plan.shows("two unhealthy nodes", TIMEOUT, |status| status.worse_nodes.len() == 2).await?;
+    plan.shows("two unhealthy nodes", TIMEOUT, |status| status.notes.worse_nodes.len() == 2).await?;
     for node in &all {
         nodes::tells(env.client(), node, json!({"bootID": "after the power cut"})).await?;
         set_crashing(&env, "agent", node, false).await?;
@@ -129,7 +129,7 @@ async fn one_retry_ends_the_stop_after_a_power_cut(env: CaseEnv) -> Result<()> {
     let status = retry.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(status.nodes.iter().all(|node| node.started_at.is_none()), "a node was drained: {status:#?}");
     plan.shows("the end of the stop", TIMEOUT, |status| {
-        status.stopped_by.is_empty() && status.worse_nodes.len() < 2
+        status.stopped_by.is_empty() && status.notes.worse_nodes.len() < 2
     })
     .await?;
     for node in &all {

@@ -177,7 +177,7 @@ async fn two_on_two(env: &CaseEnv) -> Result<[String; 2]> {
 /// Returns the nodes that were uncordoned for another node, in order, with that node.
 fn yields(plan: &PlanRun) -> Vec<(String, String)> {
     let mut known = Vec::new();
-    for node in plan.statuses().into_iter().flat_map(|status| status.yielded) {
+    for node in plan.statuses().into_iter().flat_map(|status| status.notes.yielded) {
         if !known.contains(&node) {
             known.push(node);
         }

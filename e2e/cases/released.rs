@@ -227,8 +227,9 @@ async fn finish_replacement(env: &CaseEnv) -> Result<()> {
     let testbed = &env.installation.testbed;
     let plan = PlanRun::watch(env.client(), "replaced").await?;
     let nodes = Recorder::<Node>::start(Api::all(env.client()), None).await?;
-    let new_nodes =
-        plan.until("has its new nodes", TIMEOUT, |status| Check::Found(status.new_nodes.clone())).await?;
+    let new_nodes = plan
+        .until("has its new nodes", TIMEOUT, |status| Check::Found(status.notes.new_nodes.clone()))
+        .await?;
     ensure!(
         new_nodes.as_ref().is_some_and(|new| new.unhealthy_since.contains_key("replaced-new")),
         "the new nodes of plan replaced: {new_nodes:?}"
@@ -236,7 +237,7 @@ async fn finish_replacement(env: &CaseEnv) -> Result<()> {
     plan.change(json!({"timeouts": {"node": "2h"}})).await?;
     plan.shows("both turns and the same new node in a new status", TIMEOUT, |status| {
         let stage = |node| report(status, node).ok()?.stage.as_deref();
-        let mut now = status.new_nodes.clone();
+        let mut now = status.notes.new_nodes.clone();
         let broken = now.as_mut().and_then(|now| now.broken.take());
         status.observed_generation == Some(2)
             && now == new_nodes.clone().map(|stored| NewNodes { broken: None, ..stored })
@@ -329,7 +330,7 @@ async fn finish_cordoned(env: &CaseEnv) -> Result<()> {
     // The controller sees the nodes in this order.
     env.node_becomes("inherited", true, &protected()).await?;
     let status = decided_anew(&PlanRun::watch(env.client(), "emptied").await?).await?;
-    ensure!(status.worse_nodes.is_empty(), "plan emptied: {status:?}");
+    ensure!(status.notes.worse_nodes.is_empty(), "plan emptied: {status:?}");
     testbed.kubelet("inherited", "alive").await?;
     for node in ["emptied", "inherited"] {
         env.node_becomes(node, true, &[]).await?;
@@ -431,8 +432,8 @@ async fn finish_mixed(env: &CaseEnv) -> Result<()> {
     plan.change(json!({"timeouts": {"node": "2h"}})).await?;
     plan.shows("both successes in a new status", TIMEOUT, |status| {
         status.observed_generation == Some(2)
-            && status.last_success.is_some()
-            && status.worse_nodes.iter().any(|node| node.previous_success.is_some())
+            && status.notes.last_success.is_some()
+            && status.notes.worse_nodes.iter().any(|node| node.previous_success.is_some())
     })
     .await?;
     env.installation.testbed.kubelet("mixed-2", "alive").await?;
@@ -449,7 +450,7 @@ async fn finish_late(env: &CaseEnv) -> Result<()> {
 async fn finish_histories(env: &CaseEnv) -> Result<()> {
     boot(env, "cut-off").await?;
     let status = ends(env, "cut-off", PlanPhase::Completed).await?;
-    let problem = status.run_problems.iter().find(|problem| problem.has(ProblemReason::WorkCutOff));
+    let problem = status.notes.run_problems.iter().find(|problem| problem.has(ProblemReason::WorkCutOff));
     ensure!(problem.is_some_and(|problem| problem.objects.len() == 1), "plan cut-off: {status:?}");
 
     boot(env, "again").await?;

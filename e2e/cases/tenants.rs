@@ -28,8 +28,11 @@ enum Kind {
 
 async fn tenant(env: &CaseEnv, number: usize) -> Result<(TestNamespace, Kind)> {
     let namespace = env.another_namespace(&format!("team{number:02}")).await?;
-    let kind =
-        [Kind::ShutDeployment, Kind::ShutStatefulSet].get(number % 3).copied().unwrap_or(Kind::Healthy);
+    let kind = match number % 4 {
+        0 | 1 => Kind::ShutDeployment,
+        2 => Kind::ShutStatefulSet,
+        _ => Kind::Healthy,
+    };
     let allowed = i32::from(kind == Kind::Healthy);
     namespace.budget("app", &["app"], json!({"maxUnavailable": allowed})).await?;
     if kind == Kind::ShutStatefulSet {
@@ -64,13 +67,13 @@ async fn all_read(
     told.await
 }
 
-/// Twenty tenants, of which fourteen block: the day before, `kubectl get` names a PDB and each tenant reads its fate. The second revision
+/// Twenty tenants, of which fifteen block: the day before, `kubectl get` names a PDB and each tenant reads its fate. The second revision
 /// completes by moves and restarts, which each tenant reads beforehand and afterwards.
 async fn tenants_read_what_a_run_does_to_their_pods(env: CaseEnv) -> Result<()> {
     for component in ["surge", "delete-pods"] {
         install(&env, component).await?;
     }
-    let nodes = env.nodes(["a", "b", "c"], 110).await?;
+    let nodes = env.nodes(["a", "b", "c", "d", "e", "f"], 110).await?;
     let tenants = try_join_all((0..20).map(|number| tenant(&env, number))).await?;
     env.nodes(["spare"], 110).await?;
     let events = Recorder::start(Api::<Event>::all(env.client()), None).await?;
@@ -80,12 +83,13 @@ async fn tenants_read_what_a_run_does_to_their_pods(env: CaseEnv) -> Result<()> 
     spec["windows"] = json!([{"schedule": opens, "duration": "8h"}]);
     let plan = env.plan("kernel", spec).await?;
 
-    plan.shows("each blocking tenant", TIMEOUT, |status| status.would_block.len() == 14).await?;
+    plan.shows("each blocking tenant", TIMEOUT, |status| status.would_block.len() == 15).await?;
     let testbed = &env.installation.testbed;
     let row = testbed.kubectl(&["get", "drainplan", &plan.name]).await?;
-    ensure!(row.contains("/app +13"), "{row}");
+    ensure!(row.contains("/app +14"), "{row}");
     let described = testbed.kubectl(&["describe", "drainplan", &plan.name]).await?;
     ensure!(described.contains("set spec.pods.surge: WhenBlocked"), "{described}");
+    ensure!(described.lines().count() <= 200, "{} lines: {described}", described.lines().count());
     let is_shut = |kind| kind != Kind::Healthy;
     all_read(
         &events,

@@ -47,6 +47,7 @@ fn phrase(problems: &[Problem]) -> Option<String> {
         ImpactKind::DataLeftBehind => format!("leave the data of {} behind", some("workload")),
         ImpactKind::PodsRestarted => format!("restart the pods of {}", some("workload")),
         ImpactKind::PodsMoved => format!("move the pods of {}", some("workload")),
+        ImpactKind::PodsDeleted => format!("delete pods of {} at a deadline", some("workload")),
         ImpactKind::DataDeleted => format!("delete emptyDir data of {}", some("workload")),
     })
 }

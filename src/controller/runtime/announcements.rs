@@ -5,8 +5,7 @@ use std::time::Duration;
 use foldhash::HashMap;
 
 use super::events::{RENEWAL, Series, hash};
-use crate::explain::{Clock, Explainer};
-use crate::planner::{Announcement, PlanEvent, RunTime, Subject};
+use crate::planner::{Announcement, PlanEvent, RunTime, Severity, Subject};
 use crate::reconciler::{Now, Reconciler};
 
 /// How many nodes one step looks at, and the pause after it. Decisions wait for a step.
@@ -52,13 +51,11 @@ impl Announcer {
             return Vec::new();
         }
         if has_changed || self.left.is_empty() {
-            self.left = plans.iter().filter_map(|plan| Announcement::of(plan, cluster)).collect();
+            self.left = plans.iter().filter_map(|plan| Announcement::of(plan, cluster, now.wall)).collect();
             self.found.clear();
         }
-        let clock = Clock::new(now.wall);
-        let explainer = Explainer::new(cluster, reconciler.memory(), &clock, &settings.thresholds)
-            .with_jobs_in(settings.jobs_namespace.as_deref());
-        let complete = self.left.pop_if(|announcement| announcement.check_next(STEP, &explainer, settings));
+        let memory = reconciler.memory();
+        let complete = self.left.pop_if(|it| it.check_next(STEP, cluster, memory, settings, now.wall));
         self.found.extend(complete.into_iter().flat_map(Announcement::into_events));
         if !self.left.is_empty() {
             self.due = now.steady + STEP_PAUSE;
@@ -71,8 +68,9 @@ impl Announcer {
     }
 
     /// Returns the Events that are new, or have to be renewed.
-    fn due_events(&mut self, found: Vec<PlanEvent>, now: Duration) -> Vec<(PlanEvent, Series)> {
+    fn due_events(&mut self, mut found: Vec<PlanEvent>, now: Duration) -> Vec<(PlanEvent, Series)> {
         self.sent.retain(|_, (at, _)| now < *at + RENEWAL * 2);
+        found.sort_by_key(|event| event.severity != Severity::Warning);
         let mut due = Vec::new();
         for event in found.into_iter().take(MAX_ALIVE) {
             let Subject::Workload { namespace, .. } = &event.subject else { continue };
@@ -92,7 +90,6 @@ impl Announcer {
 mod tests {
     use super::*;
     use crate::cluster::OwnerRef;
-    use crate::planner::Severity;
 
     fn events(count: usize) -> Vec<PlanEvent> {
         let owner = OwnerRef {
@@ -109,6 +106,14 @@ mod tests {
             note: "one note for all".to_owned(),
         };
         (0..count).map(event).collect()
+    }
+
+    #[test]
+    fn a_warning_of_a_later_plan_comes_before_harmless_events() {
+        let mut found = events(MAX_ALIVE + 1);
+        found.last_mut().unwrap().severity = Severity::Warning;
+        let due = Announcer::default().due_events(found, Duration::ZERO);
+        assert_eq!(due[0].0.severity, Severity::Warning);
     }
 
     #[test]

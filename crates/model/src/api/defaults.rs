@@ -100,6 +100,13 @@ impl DrainPlanSpec {
         self.repeat == Some(Repeat::WhenNeeded)
     }
 
+    /// Whether a run takes only those of the selected nodes that need it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_needs(&self) -> bool {
+        self.is_standing() || !self.nodes.when.is_empty()
+    }
+
     /// Whether the plan leaves nodes alone that somebody else has cordoned.
     ///
     /// A maintenance could ruin a repair, so by default it takes such a node only if the plan names that node.

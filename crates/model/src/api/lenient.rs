@@ -36,6 +36,12 @@ pub fn time<'de, D: Deserializer<'de>>(from: D) -> Result<Time, D::Error> {
     Ok(value(from)?.unwrap_or(Time(Timestamp::UNIX_EPOCH)))
 }
 
+/// Whether a number is left out when it is written.
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks for a reference")]
+pub fn is_zero(value: &i32) -> bool {
+    *value == 0
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;

@@ -153,6 +153,7 @@ impl Message {
         }
         for remedy in &mut self.remedies {
             remedy.text = shorten(visible_line(&remedy.text).into_owned(), limit);
+            remedy.command.take_if(|command| command.line(&ClusterFlags::default()).is_none());
         }
         self.shortened(limit)
     }

@@ -29,6 +29,7 @@ mod needs;
 mod node_counts;
 mod node_life;
 mod node_names;
+mod notes;
 mod pace;
 mod pod_rules;
 mod pods;
@@ -77,6 +78,9 @@ pub use needs::{NeedState, Needs, NodeNeed};
 pub use node_counts::NodeCounts;
 pub use node_life::{NodePhase, NodeStage, WaitingFor};
 pub use node_names::{NodeNames, except};
+#[doc(hidden)]
+pub use notes::Notes;
+pub use notes::{UnansweredNode, YieldedNode};
 pub use pace::{Canary, NodeOrder, Pace};
 pub use pod_rules::{Loss, PodAction, PodRequirement, PodRule, PodSelector};
 pub use pods::{
@@ -95,7 +99,7 @@ pub use signals::NodeSignal;
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
     BudgetNumbers, BudgetStatus, Columns, DrainPlanStatus, NodeStatus, PodCounts, ReturnedPod,
-    SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode,
+    SurgedDeployment, WaitingPod,
 };
 pub use version::KubeletVersion;
 pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};

@@ -11,7 +11,7 @@ use super::message::Message;
 use super::problem_reasons::ProblemReason;
 use super::reasons::ImpactKind;
 use super::visible::visible_line;
-use super::words::{number, shorten};
+use super::words::{MAX_NAMES, number, shorten};
 
 /// The bytes of one text in a status.
 const MAX_TEXT: usize = 1024;
@@ -149,6 +149,13 @@ impl Problem {
     #[must_use]
     pub fn identity(&self) -> (&str, &[String], &[String]) {
         (&self.reason, &self.nodes, &self.objects)
+    }
+
+    /// Returns what problems on different nodes have in common: the reason, and the first objects.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn cause(&self) -> (&str, &[String]) {
+        (&self.reason, self.objects.get(..MAX_NAMES).unwrap_or(&self.objects))
     }
 
     /// Returns the summary and the message as one message.

@@ -523,6 +523,8 @@ reasons! {
         DataDeleted,
         /// The pods of a workload are restarted one at a time, although their PDB allows no eviction.
         PodsRestarted,
+        /// No eviction of a workload's pods can succeed, so the plan deletes them at the deadline (`onNodeTimeout: DeletePods`).
+        PodsDeleted,
         /// The replacements of a workload start before its pods leave. Only the forecast of an upgrade with `--unblock` names this.
         PodsMoved,
     }

@@ -3,19 +3,23 @@
 use std::fmt;
 
 use kube::KubeSchema;
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use super::lenient;
+use super::migration::{schema, status_names};
 use super::reasons::RemedyKind;
 use super::visible::{shell_word, visible_line};
 
 /// One step that helps.
 #[derive(KubeSchema, Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[schemars(transform = schema::remedy)]
 pub struct Remedy {
     /// What to do, or what the command is for.
     pub text: String,
-    /// A command that does it, as a list of arguments. It has no flags that select the cluster.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// A command that does it, as a line for a shell. It has no flags that select the cluster.
+    #[serde(default, rename = "commandLine", alias = "command", deserialize_with = "lenient::value")]
+    #[schemars(with = "Option<String>")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub command: Option<Command>,
     /// Lines of YAML to paste into the place that the text names.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -95,8 +99,20 @@ impl fmt::Display for Remedy {
 }
 
 /// A program and its arguments. drainplan only prints it.
-#[derive(JsonSchema, Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Command(Vec<String>);
+
+impl Serialize for Command {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.quoted())
+    }
+}
+
+impl<'de> Deserialize<'de> for Command {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        status_names::words_of_command(from).map(Self)
+    }
+}
 
 /// The flags that select the user's cluster, quoted for a shell. Each begins with a space.
 #[derive(Debug, Clone, Default)]
@@ -152,14 +168,30 @@ impl Command {
             "helm" => &flags.helm,
             _ => return None,
         };
-        let line = self.0.iter().map(|word| shell_word(word)).collect::<Vec<_>>().join(" ") + flags;
+        let line = self.quoted() + flags;
         (visible_line(&line) == line).then_some(line)
+    }
+
+    fn quoted(&self) -> String {
+        self.0.iter().map(|word| shell_word(word)).collect::<Vec<_>>().join(" ")
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_command_is_stored_as_one_line_and_read_in_both_forms() {
+        let words = ["kubectl", "patch", "-p", r#"{"a":"it's # $x"}"#, "", "=\\"];
+        let remedy = Remedy::run("patch it", Command::kubectl(words.into_iter().skip(1)));
+        let stored = serde_json::json!(remedy);
+        assert_eq!(stored["commandLine"], r#"kubectl patch -p '{"a":"it'\''s # $x"}' '' '=\'"#);
+        let released = serde_json::json!({"text": "patch it", "kind": "Other", "command": words});
+        for stored in [stored, released] {
+            assert_eq!(serde_json::from_value::<Remedy>(stored).unwrap(), remedy);
+        }
+    }
 
     #[test]
     fn prints_only_kubectl_and_helm_with_their_own_flags() {

@@ -6,13 +6,15 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 use kube::KubeSchema;
 use serde::{Deserialize, Serialize};
 
+use super::lenient::is_zero;
+use super::migration::notes::StoredNotes;
 use super::migration::{schema, status_names};
-use super::predictions::Predictions;
+use super::notes::Notes;
 use super::{
-    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, Message,
-    MovedOwner, NeedState, Needs, NewNodes, NodeCounts, NodeNames, NodePhase, NodeReason, NodeUpdate,
-    Outlook, PlanPhase, PlanWarning, Problem, Problems, RemedyKind, ReportedProblem, StopEnd, StoppingNode,
-    WaitingFor, WorseNode, condition, enum_values, lenient, shared,
+    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintenanceStatus, Message, MovedOwner,
+    NeedState, Needs, NodeCounts, NodeNames, NodePhase, NodeReason, NodeUpdate, Outlook, PlanPhase,
+    PlanWarning, Problem, Problems, RemedyKind, StopEnd, StoppingNode, WaitingFor, condition, enum_values,
+    lenient, shared,
 };
 
 /// What the controller has done, and what it waits for.
@@ -44,9 +46,6 @@ pub struct DrainPlanStatus {
     /// Up to nine runs before lastRun. The latest run is listed first.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub earlier_runs: Vec<LastRun>,
-    /// Internal: when all nodes were last checked. Only a plan with preflightOnly and more than 50 nodes has this field.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
-    pub preflight_at: Option<Time>,
     /// Since when the plan has been idle: no node is in progress, and no node can start.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub idle_since: Option<Time>,
@@ -80,16 +79,9 @@ pub struct DrainPlanStatus {
     /// The nodes that need maintenance. Only a plan with nodes.when or repeat: WhenNeeded has this field.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub needs: Option<Needs>,
-    /// Internal: number of control-plane nodes when the run started. While the cluster has fewer, the plan starts no
-    /// control-plane node.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
-    pub control_plane_members: Option<i32>,
     /// Up to 10 warnings about risks that the plan has taken. With preflightOnly, these are risks that the plan would take.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<PlanWarning>,
-    /// Internal: up to 10 risks that the run has taken, or costs that it has had.
-    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
-    pub run_problems: Vec<Problem>,
     /// Internal: three columns of `kubectl get`.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub columns: Option<Columns>,
@@ -103,50 +95,19 @@ pub struct DrainPlanStatus {
     /// Up to 10 nodes whose failed maintenance stops the plan.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub stopped_by: Vec<StoppingNode>,
-    /// Internal: up to 10 nodes that are unhealthy after their maintenance, and the last such node that was deleted.
-    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
-    pub worse_nodes: Vec<WorseNode>,
-    /// Internal: what the plan expects of the nodes that take the place of deleted ones.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
-    pub new_nodes: Option<NewNodes>,
-    /// Internal: when the last maintenance began that has succeeded. It separates two failures, even if its node is deleted.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
-    pub last_success: Option<Time>,
     /// The last result of each check.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,
-    /// Internal: when the previous node was uncordoned. Earlier results of checks do not count.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
-    pub checks_from: Option<Time>,
     /// Since when the plan has waited for nothing but its checks. timeouts.checks counts from this time.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub awaiting_checks_since: Option<Time>,
-    /// Internal: seconds that the plan has waited for its checks before a pause, such as the end of a window. They count for timeouts.checks.
-    #[serde(default, skip_serializing_if = "is_zero")]
-    pub awaited_checks_seconds: i32,
-    /// Internal: since when the plan has waited only for its checks, or for other plans with an identical check. Among these
-    /// plans, the plan that has waited longest goes first.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
-    pub awaiting_turn_since: Option<Time>,
     /// Names of the canary nodes that were deleted before the end of pace.canary.soak. After three lost canaries, the plan starts
     /// no more nodes.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub lost_canaries: Vec<String>,
-    /// Internal: whether pods with resource claims or another scheduler have found the room that their requests suggested.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
-    pub predictions: Option<Predictions>,
-    /// Internal: up to 100 nodes that a repeating plan has maintained within the last 24 hours.
-    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
-    pub maintained: Vec<MaintainedNode>,
-    /// Internal: the problems that have had their chat message, for as long as they last.
-    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
-    pub reported: Vec<ReportedProblem>,
     /// The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub jobs: Vec<JobStatus>,
-    /// Internal: how many times the plan has started a node with Jobs, in all runs.
-    #[serde(default, skip_serializing_if = "is_zero")]
-    pub job_attempts: i32,
     /// Number of nodes in each phase.
     #[serde(
         default,
@@ -174,13 +135,6 @@ pub struct DrainPlanStatus {
     /// Names of nodes that were skipped and are not listed in nodes.
     #[serde(default, skip_serializing_if = "NodeNames::is_empty")]
     pub more_skipped: NodeNames,
-    /// Internal: nodes that were uncordoned to resolve a deadlock with another node. They are started again after all others.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub yielded: Vec<YieldedNode>,
-    /// Internal: nodes that were uncordoned because an operator did not move its pod. They are started again when the pod, its
-    /// budget or the spec has changed.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub unanswered: Vec<UnansweredNode>,
     /// Deployments to which an earlier release has added a replica for pods.surge. The warning ExtraReplica has the command that
     /// takes that replica back.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
@@ -193,6 +147,11 @@ pub struct DrainPlanStatus {
     /// The PodDisruptionBudgets (PDBs) that select waiting pods. The controller computes their numbers from the pods.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub budgets: Vec<BudgetStatus>,
+    /// The controller's own notes.
+    #[doc(hidden)]
+    #[serde(flatten, serialize_with = "Notes::as_line", deserialize_with = "StoredNotes::read")]
+    #[schemars(with = "StoredNotes")]
+    pub notes: Notes,
 }
 
 impl DrainPlanStatus {
@@ -447,50 +406,6 @@ impl NodeStatus {
         let gone = self.pods_evicted.saturating_sub(self.pods_terminating).max(0);
         (gone, gone.saturating_add(self.pods_left))
     }
-}
-
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks for a reference")]
-fn is_zero(value: &i32) -> bool {
-    *value == 0
-}
-
-/// A node that was uncordoned to resolve a deadlock with an older node, and is Pending again.
-#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct YieldedNode {
-    /// Name of the node.
-    pub name: String,
-    /// UID of the node.
-    pub uid: String,
-    /// Name of the other node in the deadlock. The plan does not start this node while the other node is in progress.
-    pub to: String,
-    /// When the node was uncordoned.
-    pub at: Time,
-    /// Number of pods that had been evicted from the node by then.
-    pub pods_evicted: i32,
-    /// Why the node was uncordoned, as a sentence.
-    pub message: String,
-}
-
-/// A node that was uncordoned because an operator did not move its pod.
-#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct UnansweredNode {
-    /// Name of the node.
-    pub name: String,
-    /// UID of the node.
-    pub uid: String,
-    /// When the node was uncordoned.
-    pub at: Time,
-    /// UIDs of the pods that no operator has moved. The node is Blocked for a minute, unless they or their budgets change.
-    #[serde(default)]
-    pub pods: Vec<String>,
-    /// How often the node was uncordoned for this reason. After three times, only a change of the spec starts the node again.
-    #[serde(default)]
-    pub times: i32,
-    /// Number of pods that had been evicted from the node by then.
-    #[serde(default)]
-    pub pods_evicted: i32,
 }
 
 /// A pod on a node that is being drained, and its controller.

@@ -178,11 +178,33 @@ impl<'a> Context<'a> {
         settings: &'a Settings,
         cache: &mut Cache,
     ) -> Self {
-        cache.known_pods.begin_decision();
-        let mode = Mode::of(settings);
-        if mode.knows_all_plans {
+        if Mode::of(settings).knows_all_plans {
             cache.records.update(cluster, plans, now);
         }
+        Self::reusing(cluster, memory, plans, clock, now, settings, cache)
+    }
+
+    /// Returns a context in which pods can be judged between two decisions.
+    pub fn without_plans(
+        cluster: &'a Cluster,
+        memory: &'a Memory,
+        clock: &'a Clock,
+        now: Timestamp,
+        settings: &'a Settings,
+    ) -> Self {
+        Self::reusing(cluster, memory, &[], clock, now, settings, &mut Cache::default())
+    }
+
+    fn reusing(
+        cluster: &'a Cluster,
+        memory: &'a Memory,
+        plans: &'a [KnownPlan],
+        clock: &'a Clock,
+        now: Timestamp,
+        settings: &'a Settings,
+        cache: &mut Cache,
+    ) -> Self {
+        cache.known_pods.begin_decision();
         let explainer = Explainer::new(cluster, memory, clock, &settings.thresholds)
             .with_jobs_in(settings.jobs_namespace.as_deref())
             .reusing(take(&mut cache.explained));
@@ -192,7 +214,7 @@ impl<'a> Context<'a> {
             plans,
             explainer,
             settings,
-            mode,
+            mode: Mode::of(settings),
             now,
             found: Found::default(),
             taken: Taken::default(),

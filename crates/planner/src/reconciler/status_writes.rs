@@ -162,8 +162,8 @@ pub fn evicted_pods(status: Option<&DrainPlanStatus>) -> i32 {
 /// Returns the nodes whose evictions a status counts.
 pub fn nodes_with_evictions(status: &DrainPlanStatus) -> HashSet<&str> {
     let started = status.nodes.iter().filter(|node| node.started_at.is_some()).map(|node| &node.name);
-    let yielded = status.yielded.iter().map(|node| &node.name);
-    let unanswered = status.unanswered.iter().map(|node| &node.name);
+    let yielded = status.notes.yielded.iter().map(|node| &node.name);
+    let unanswered = status.notes.unanswered.iter().map(|node| &node.name);
     started.chain(yielded).chain(unanswered).map(String::as_str).collect()
 }
 

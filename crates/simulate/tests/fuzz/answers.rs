@@ -35,9 +35,11 @@ enum Kind {
     /// Its PDB can spare one pod, and two can only run on one node.
     Tied,
     EmptyDir,
+    /// Its PDB allows no eviction, and no node would take a replacement.
+    ShutWithoutRoom,
 }
 
-const KINDS: [Kind; 7] = [
+const KINDS: [Kind; 8] = [
     Kind::Healthy,
     Kind::Shut,
     Kind::TwoBudgets,
@@ -45,6 +47,7 @@ const KINDS: [Kind; 7] = [
     Kind::ShutStatefulSet,
     Kind::Tied,
     Kind::EmptyDir,
+    Kind::ShutWithoutRoom,
 ];
 
 struct Tenant {
@@ -176,8 +179,9 @@ fn drain(world: &mut World, before: &Cluster, tenants: &[Tenant]) -> Result<Vec<
 
 /// Returns the note of the Event that names a tenant, or else of the one for its whole namespace.
 fn announced(plan: &Arc<DrainPlan>, explainer: &Explainer<'_>, tenant: &Tenant) -> Option<String> {
-    let mut announcement = Announcement::of(plan, explainer.cluster())?;
-    announcement.check_next(OLD.len(), explainer, &Settings::default());
+    let (cluster, now) = (explainer.cluster(), explainer.now());
+    let mut announcement = Announcement::of(plan, cluster, now)?;
+    announcement.check_next(OLD.len(), cluster, &Memory::default(), &Settings::default(), now);
     let mut events = announcement.into_events();
     events.retain(|event| matches!(&event.subject, Subject::Workload { namespace, .. } if *namespace == tenant.setup.namespace));
     let with =
@@ -245,7 +249,10 @@ fn draw(chance: &mut Chance, seed: u64) -> (World, Vec<Tenant>) {
     world.add_node(&NodeSetup::new("new", "new", 64));
     let tenants: Vec<Tenant> = (0..chance.number(2, 5)).map(|number| tenant(chance, number)).collect();
     for Tenant { kind, setup } in &tenants {
-        let is_shut = matches!(kind, Kind::Shut | Kind::ShutWithoutSurge | Kind::ShutStatefulSet);
+        let is_shut = matches!(
+            kind,
+            Kind::Shut | Kind::ShutWithoutSurge | Kind::ShutStatefulSet | Kind::ShutWithoutRoom
+        );
         let budget = BudgetSetup::max_unavailable(&setup.namespace, &setup.name, i32::from(!is_shut));
         world.add_budget(&budget);
         if *kind == Kind::TwoBudgets {
@@ -268,6 +275,10 @@ fn tenant(chance: &mut Chance, number: u64) -> Tenant {
         Kind::ShutWithoutSurge => setup.max_surge = 0,
         Kind::ShutStatefulSet => setup.kind = OwnerKind::StatefulSet { parallel: chance.percent(50) },
         Kind::EmptyDir => setup.template.empty_dir = true,
+        Kind::ShutWithoutRoom => {
+            (setup.replicas, setup.placed) = (1, vec![OLD[1].to_owned()]);
+            setup.template.node_selector = Some(("pool".to_owned(), "none".to_owned()));
+        }
         Kind::Tied => {
             setup.kind = OwnerKind::StatefulSet { parallel: true };
             (setup.replicas, setup.placed) = (2, vec![OLD[1].to_owned(); 2]);

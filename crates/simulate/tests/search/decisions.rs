@@ -245,10 +245,10 @@ fn write_of(state: &State, actor: Actor, request: Request) -> Option<(Target, Wr
 fn without_report(mut status: DrainPlanStatus) -> DrainPlanStatus {
     (status.conditions, status.warnings, status.waiting_for, status.blocked_on, status.problems) =
         Default::default();
-    (status.run_problems, status.columns) = Default::default();
+    (status.notes.run_problems, status.columns) = Default::default();
     (status.node_counts, status.pod_counts, status.progress, status.earlier_runs) = Default::default();
     // No search lasts for `timeouts.idle`.
-    (status.idle_since, status.suspended_at, status.maintained) = Default::default();
+    (status.idle_since, status.suspended_at, status.notes.maintained) = Default::default();
     status.nodes.retain(|node| node.phase != NodePhase::Pending);
     for node in &mut status.nodes {
         (node.message, node.message_parts, node.update, node.stage, node.waiting) = Default::default();

@@ -29,7 +29,7 @@ fn is_overruled(state: &State, index: usize) -> bool {
 /// A stated limit: the overdue reboot of an earlier Job passes for that of the next one.
 fn repeats_late_job(state: &State) -> bool {
     let status = state.plans[0].as_ref().and_then(|plan| plan.status.as_ref());
-    state.machines[0].was_late && status.is_some_and(|status| status.job_attempts > 1)
+    state.machines[0].was_late && status.is_some_and(|status| status.notes.job_attempts > 1)
 }
 
 /// Checks a patch of a node by the controller or the command.

@@ -79,9 +79,9 @@ impl Progress {
             DrainEvent::Status(status) => {
                 let before = std::mem::replace(&mut self.status, *status);
                 // The losses were named before the drain.
-                let risks = self.status.run_problems.iter().filter(|it| it.warning_reason().is_some());
-                for risk in
-                    risks.filter(|it| before.run_problems.iter().all(|old| old.identity() != it.identity()))
+                let risks = self.status.notes.run_problems.iter().filter(|it| it.warning_reason().is_some());
+                for risk in risks
+                    .filter(|it| before.notes.run_problems.iter().all(|old| old.identity() != it.identity()))
                 {
                     warn(&self.layout.line(&risk.message));
                 }

@@ -43,9 +43,9 @@ pub async fn run(global: &Global, name: &str, yes: bool) -> anyhow::Result<Outco
     let lost = plan
         .status
         .iter()
-        .flat_map(|status| &status.worse_nodes)
+        .flat_map(|status| &status.notes.worse_nodes)
         .find(|node| node.stops && !plan.has_ended());
-    let broken = plan.status.as_ref().and_then(|status| status.new_nodes.as_ref()?.broken.as_ref());
+    let broken = plan.status.as_ref().and_then(|status| status.notes.new_nodes.as_ref()?.broken.as_ref());
     let gone =
         broken.filter(|node| node.lost_at.is_some() && nodes.node(&node.name).is_none() && !plan.has_ended());
 

@@ -15,7 +15,7 @@ pub async fn run(global: &Global, name: &str) -> anyhow::Result<Outcome> {
             "plan {name} is not suspended, but stalled, because node {} has failed: `kubectl drainplan status {name}{flags}` says what to do\n",
             visible_line(&failed.name)
         )
-    } else if let Some(worse) = status.worse_nodes.iter().find(|node| node.lost_at.is_none()) {
+    } else if let Some(worse) = status.notes.worse_nodes.iter().find(|node| node.lost_at.is_none()) {
         format!(
             "plan {name} is not suspended, but waits until node {} has recovered: `kubectl drainplan status {name}{flags}` says more\n",
             visible_line(&worse.name)

@@ -8,8 +8,10 @@
 //! | `schema.rs` | the same names in the schema, which lets a stored plan keep them, and refuses them in a new one |
 //! | `status_names.rs` | the old names in a status |
 //! | `status.rs` | the fields that a status may lack |
+//! | `notes.rs` | the fields that are now in `status.notes` |
 //! | `record.rs` | the first format of a node's record |
 
+pub(super) mod notes;
 mod record;
 pub(super) mod schema;
 mod spec;

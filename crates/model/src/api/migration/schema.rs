@@ -75,6 +75,13 @@ pub fn status(schema: &mut Schema) {
     }
 }
 
+/// Adds the old form of a command to the schema of a remedy.
+pub fn remedy(schema: &mut Schema) {
+    let command =
+        json!({"description": "Deprecated: use commandLine.", "type": "array", "items": {"type": "string"}});
+    set(schema.pointer_mut("/properties"), "command", command);
+}
+
 /// Adds a rule to a field. It refuses the values for which `is_old` holds, unless the stored plan has that very value.
 fn refuse(field: Option<&mut Value>, is_old: &str, message: &str) {
     let Some(field) = field.and_then(Value::as_object_mut) else { return };

@@ -24,8 +24,8 @@ pub fn maintenance_of(node: &NodeStatus) -> MaintenanceStatus {
 /// Returns the warnings of a run. A status without `runProblems` has only their sentences.
 #[must_use]
 pub fn run_problems(status: &DrainPlanStatus) -> Vec<Problem> {
-    if !status.run_problems.is_empty() {
-        return status.run_problems.clone();
+    if !status.notes.run_problems.is_empty() {
+        return status.notes.run_problems.clone();
     }
     let is_of_run = |warning: &&PlanWarning| {
         // These schedules and templates are invalid now. The warning must not outlast the correction.

@@ -25,3 +25,11 @@ pub fn node_counts<'de, D: Deserializer<'de>>(from: D) -> Result<NodeCounts, D::
 pub fn lenient_node_counts<'de, D: Deserializer<'de>>(from: D) -> Result<Option<NodeCounts>, D::Error> {
     Ok(node_counts(Value::deserialize(from)?).ok())
 }
+
+/// Reads the line of a remedy's command, which was a list of arguments.
+pub fn words_of_command<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
+    match Value::deserialize(from)? {
+        Value::String(line) => shlex::split(&line).ok_or_else(|| Error::custom("a quote has no end")),
+        list => Vec::deserialize(list).map_err(Error::custom),
+    }
+}

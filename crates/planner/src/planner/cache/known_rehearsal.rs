@@ -7,7 +7,8 @@ use jiff::Timestamp;
 
 use crate::api::Problem;
 use crate::cluster::{Pod, Text};
-use crate::planner::draft::foreseen::{Foreseen, Impact};
+use crate::planner::draft::foreseen::Foreseen;
+use crate::planner::draft::impact::Impact;
 
 /// The rehearsal of one generation of a plan.
 #[derive(Debug, Default)]
@@ -32,8 +33,6 @@ pub struct KnownRehearsal {
 /// One thing that would keep a node from being drained.
 #[derive(Debug)]
 pub struct Obstacle {
-    /// The reason, with its budget. Nodes are counted by it.
-    pub cause: String,
     /// The workload that is the example, if pods are the cause.
     pub workload: String,
     /// An example with the remedy. It has no nodes yet.

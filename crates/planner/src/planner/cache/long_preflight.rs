@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use crate::api::Problem;
 use crate::cluster::Text;
 use crate::planner::draft::evictable_pods::EvictablePods;
-use crate::planner::draft::foreseen::Impact;
 use crate::planner::draft::hold::Hold;
+use crate::planner::draft::impact::Impact;
 
 /// A preflight over many nodes that is in progress.
 #[derive(Debug, Default)]

@@ -1,135 +1,162 @@
-//! What a preflight or a rehearsal says about the next run.
+//! What a preflight or a rehearsal has found about the next run. `status.problems`, `warnings`, `impact` and `wouldBlock` all select from it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use super::impact::Impact;
 use crate::api::words::MAX_NAMES;
-use crate::api::{PlanWarning, Problem, WarningReason};
-use crate::cluster::Text;
-use crate::planner::messages::impact::{self, Outage};
-use crate::planner::messages::remedies;
+use crate::api::{DrainPlanStatus, PlanWarning, Problem, WarningReason};
+use crate::planner::messages::{self, remedies};
 
-/// The objects that suffer, by what happens to them.
-#[derive(Debug, Clone, Default)]
-pub struct Impact {
-    outages: BTreeMap<String, Outage>,
-    /// Whether the pods of some node do not fit on the others. Only then does [`Outage::LittleRoom`] count.
-    pub lacks_room: bool,
-    pub lost_work: BTreeSet<String>,
-    pub load_balancers: BTreeSet<String>,
-    pub unchecked_systems: BTreeSet<String>,
-    pub sharing_members: BTreeSet<String>,
-    pub awaiting_new_nodes: BTreeSet<String>,
-    pub preempted: BTreeSet<String>,
-    pub not_recreated: BTreeSet<String>,
-    pub leaving_data: BTreeSet<String>,
-    /// The workloads whose emptyDir volumes are deleted, with the mount paths.
-    pub deleted_data: BTreeMap<String, BTreeSet<Text>>,
-    /// The workloads whose pods are restarted, with what that costs.
-    pub restarted: BTreeMap<String, String>,
-}
+/// How many causes a status names. It explains only a few, so that `kubectl describe` stays short.
+const MAX_CAUSES: usize = 100;
+const MAX_EXPLAINED: usize = 4;
 
-impl Impact {
-    /// Adds the outage of a workload. The most certain cause stays.
-    pub fn insert_outage(&mut self, workload: String, why: Outage) {
-        let known = self.outages.entry(workload).or_insert(why);
-        *known = why.min(*known);
-    }
-
-    /// Adds the impact of another node.
-    pub fn add(&mut self, other: Self) {
-        for (workload, why) in other.outages {
-            self.insert_outage(workload, why);
-        }
-        self.lacks_room |= other.lacks_room;
-        self.lost_work.extend(other.lost_work);
-        self.load_balancers.extend(other.load_balancers);
-        self.unchecked_systems.extend(other.unchecked_systems);
-        self.sharing_members.extend(other.sharing_members);
-        self.awaiting_new_nodes.extend(other.awaiting_new_nodes);
-        self.preempted.extend(other.preempted);
-        self.not_recreated.extend(other.not_recreated);
-        self.leaving_data.extend(other.leaving_data);
-        self.restarted.extend(other.restarted);
-        for (workload, paths) in other.deleted_data {
-            self.deleted_data.entry(workload).or_default().extend(paths);
-        }
-    }
-
-    /// Returns one problem for each kind and remedy, with all its objects.
-    pub fn problems(&self) -> Vec<Problem> {
-        let mut outages = self.outages.clone();
-        outages.retain(|_, why| self.lacks_room || *why != Outage::LittleRoom);
-        let any = |names: &BTreeSet<String>| (!names.is_empty()).then(|| names.iter().cloned().collect());
-        let worst = [
-            any(&self.leaving_data).map(impact::data_left_behind),
-            any(&self.unchecked_systems).map(impact::checks_missing),
-            any(&self.not_recreated).map(impact::pods_not_recreated),
-        ];
-        let others = [
-            impact::pods_restarted(&self.restarted),
-            impact::data_deleted(&self.deleted_data),
-            any(&self.preempted).map(impact::pods_preempted),
-            any(&self.lost_work).map(impact::work_lost),
-            any(&self.load_balancers).map(impact::load_balancer_targets),
-            any(&self.sharing_members).map(impact::members_share_node),
-            any(&self.awaiting_new_nodes).map(impact::needs_new_nodes),
-        ];
-        let outages = impact::workloads_down(&outages);
-        worst.into_iter().flatten().chain(outages).chain(others.into_iter().flatten()).collect()
-    }
-}
-
-/// What a status says about the next run.
+/// The findings about the next run.
 #[derive(Debug, Clone, Default)]
 pub struct Foreseen {
-    pub warnings: Vec<PlanWarning>,
-    /// The causes of blocked nodes, the most frequent first.
-    pub causes: Vec<String>,
-    /// How many causes have no problem of their own.
-    pub unexplained: usize,
-    pub impact: Vec<PlanWarning>,
-    /// The same warnings and impact, with one problem for each cause.
+    /// That nodes would be blocked, the other warnings, and the impact.
     pub problems: Vec<Problem>,
+    /// Why nodes would be blocked, the most frequent first. Those that are not explained have only their reason and objects.
+    pub causes: Vec<Problem>,
+    /// How many causes have no name here.
+    pub omitted: usize,
 }
 
 impl Foreseen {
-    /// Returns only what is said about blocked nodes.
-    pub fn about_blocked_nodes(mut self) -> Self {
-        self.warnings.retain(|it| it.known_reason() == Some(WarningReason::NodesWouldBlock));
-        self.problems.retain(|it| it.has(WarningReason::NodesWouldBlock) || it.is_foreseen_cause());
-        Self { impact: Vec::new(), ..self }
-    }
-
-    /// Whether a node may have one of the causes. The status of a run has no problems about them, and a list of nodes can be cut.
-    pub fn may_block(&self, node: &str) -> bool {
-        let mut causes = self.problems.iter().filter(|it| it.is_foreseen_cause()).peekable();
-        causes.peek().is_none() || causes.any(|it| it.is_on(node) || it.nodes.len() >= Problem::MAX_NODES)
-    }
-
-    /// Adds the causes of an earlier result about blocked nodes. Without a new cause, that result stays as it is.
-    pub fn keep_causes_of(&mut self, earlier: &Self) {
-        if self.causes.iter().all(|cause| earlier.causes.contains(cause)) {
-            self.clone_from(earlier);
-            return;
-        }
-        let causes: Vec<_> = earlier.causes.iter().filter(|it| !self.causes.contains(it)).cloned().collect();
-        let is_told = |old: &Problem| {
-            self.problems.iter().any(|it| (&it.reason, &it.objects) == (&old.reason, &old.objects))
+    /// Reads it back. During a run, a status has only the sentences of the warnings.
+    pub fn as_written(status: &DrainPlanStatus) -> Self {
+        let listed = status.problems().iter().filter(|it| it.foreseen).cloned();
+        let (explained, mut problems): (Vec<_>, Vec<_>) = listed.partition(Problem::is_foreseen_cause);
+        let sentences = status.warnings.iter().filter(|it| it.is_of_rehearsal());
+        let unlisted = sentences.filter(|warning| problems.iter().all(|it| it.reason != warning.reason));
+        problems.extend(unlisted.map(Problem::from).collect::<Vec<_>>());
+        let with_words = |cause: Problem| {
+            explained.iter().find(|it| it.cause() == cause.cause()).cloned().unwrap_or(cause)
         };
-        let problems: Vec<_> = earlier.problems.iter().filter(|old| !is_told(old)).cloned().collect();
-        self.causes.extend(causes);
-        self.problems.extend(problems);
+        let causes = status.would_block.iter().map(|entry| with_words(cause_of_entry(entry))).collect();
+        Self { problems, causes, omitted: 0 }
+    }
+
+    /// Adds that nodes would be blocked. `explain` completes the words of the first cause with each reason, and then of the most frequent.
+    pub fn add_failure(
+        &mut self,
+        failure: Problem,
+        mut causes: Vec<Problem>,
+        explain: impl Fn(&mut Problem),
+    ) {
+        self.problems.insert(0, Problem { foreseen: true, ..failure });
+        self.omitted = causes.len().saturating_sub(MAX_CAUSES);
+        causes.truncate(MAX_CAUSES);
+        let mut reasons = BTreeSet::new();
+        let (firsts, others): (Vec<_>, Vec<_>) =
+            causes.iter_mut().partition(|it| reasons.insert(it.reason.clone()));
+        for (rank, cause) in firsts.into_iter().chain(others).enumerate() {
+            if rank < MAX_EXPLAINED {
+                cause.foreseen = true;
+                explain(cause);
+            } else {
+                *cause = Problem::error(&cause.reason, "").about(cause.objects.clone());
+            }
+        }
+        self.causes = causes;
     }
 
     /// Adds the impact of a plan. A shortened list gets the command for the whole one.
     pub fn add_impact(&mut self, impact: &Impact, plan: &str) {
-        let problems = impact.problems();
-        self.impact = Problem::to_impact(&problems);
-        for mut problem in problems {
+        for mut problem in impact.problems() {
             if problem.objects.len() > MAX_NAMES {
                 problem.message.remedies.push(remedies::whole_impact(plan));
             }
             self.problems.push(problem.bounded());
         }
     }
+
+    /// Returns the problem that nodes would be blocked.
+    pub fn failure(&self) -> Option<&Problem> {
+        self.problems.iter().find(|it| it.has(WarningReason::NodesWouldBlock))
+    }
+
+    fn explained(&self) -> impl Iterator<Item = &Problem> {
+        self.causes.iter().filter(|it| !it.message.is_empty())
+    }
+
+    /// Returns how many causes `status.problems` lacks.
+    pub fn unexplained(&self) -> usize {
+        self.causes.len() - self.explained().count() + self.omitted
+    }
+
+    /// Returns what `status.problems` lists. The causes follow the failure.
+    pub fn listed(&self) -> impl Iterator<Item = &Problem> {
+        let others = self.problems.iter().filter(|it| !it.has(WarningReason::NodesWouldBlock));
+        self.failure().into_iter().chain(self.explained()).chain(others)
+    }
+
+    /// Returns the PDBs that would block the run, and the reasons of its other obstacles. The most frequent is first.
+    pub fn blockers(&self) -> Vec<&str> {
+        let names = self
+            .causes
+            .iter()
+            .flat_map(|it| it.objects.iter().chain(it.objects.is_empty().then_some(&it.reason)));
+        let mut seen = BTreeSet::new();
+        names.map(String::as_str).filter(|name| seen.insert(*name)).collect()
+    }
+
+    /// Returns the entries of `status.warnings`.
+    pub fn warnings(&self) -> impl Iterator<Item = PlanWarning> {
+        let warnings = self.problems.iter().filter(|it| it.warning_reason().is_some());
+        warnings.map(|problem| {
+            if problem.has(WarningReason::NodesWouldBlock) && problem.message.is_empty() {
+                let explained: Vec<&Problem> = self.explained().collect();
+                let message = messages::with_causes(&problem.summary, &explained, self.causes.len());
+                PlanWarning { reason: problem.reason.clone(), message }
+            } else {
+                problem.to_warning()
+            }
+        })
+    }
+
+    /// Returns `status.impact`.
+    pub fn impact(&self) -> Vec<PlanWarning> {
+        Problem::to_impact(&self.problems.iter().filter(|it| it.is_impact()).cloned().collect::<Vec<_>>())
+    }
+
+    /// Returns `status.wouldBlock`.
+    pub fn would_block(&self) -> Vec<String> {
+        self.causes
+            .iter()
+            .map(|it| it.cause())
+            .map(|(reason, objects)| messages::cause(reason, objects))
+            .collect()
+    }
+
+    /// Returns only what is said about blocked nodes.
+    pub fn about_blocked_nodes(self) -> Self {
+        Self { problems: Vec::from_iter(self.failure().cloned()), ..self }
+    }
+
+    /// Whether a node may have one of the causes. Only an explained cause has its nodes, and that list can be cut.
+    pub fn may_block(&self, node: &str) -> bool {
+        self.causes
+            .iter()
+            .any(|it| it.nodes.is_empty() || it.is_on(node) || it.nodes.len() >= Problem::MAX_NODES)
+    }
+
+    /// Adds the causes of an earlier result about blocked nodes. Without a new cause, that result stays as it is.
+    pub fn keep_causes_of(&mut self, earlier: &Self) {
+        let has = |of: &Self, cause: &Problem| of.causes.iter().any(|it| it.cause() == cause.cause());
+        if self.causes.iter().all(|cause| has(earlier, cause)) {
+            self.clone_from(earlier);
+            return;
+        }
+        let missing: Vec<Problem> = earlier.causes.iter().filter(|it| !has(self, it)).cloned().collect();
+        self.causes.extend(missing);
+        self.causes.truncate(MAX_CAUSES);
+    }
+}
+
+/// Reads an entry of `status.wouldBlock`, such as `MultipleBudgets of shop/a and shop/b`. No name has a space.
+fn cause_of_entry(entry: &str) -> Problem {
+    let mut words = entry.split([' ', ',']);
+    let reason = words.next().unwrap_or_default();
+    Problem::error(reason, "").about(words.filter(|word| word.contains('/')).map(str::to_owned))
 }

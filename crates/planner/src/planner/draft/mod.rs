@@ -4,6 +4,7 @@ pub mod evictable_pods;
 pub mod findings;
 pub mod foreseen;
 pub mod hold;
+pub mod impact;
 pub mod node_health;
 pub mod parts;
 pub mod plan;

@@ -20,6 +20,8 @@ pub enum Fate {
     CutOff,
     Moved,
     LeftToOperator,
+    /// The pod runs to completion, and the run waits for its end.
+    Awaited,
     Evicted,
 }
 
@@ -55,6 +57,7 @@ impl Fate {
             Self::LeftToOperator => {
                 format!("The run waits until an operator has moved the pods of {workload}.")
             }
+            Self::Awaited => format!("The run waits for the end of the pods of {workload}."),
             Self::Evicted => format!("The run evicts the pods of {workload} when their PDBs allow it."),
         }
     }

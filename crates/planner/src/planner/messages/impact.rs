@@ -123,6 +123,15 @@ pub fn pods_restarted(workloads: &BTreeMap<String, String>) -> Option<Problem> {
         .then(|| impact(ImpactKind::PodsRestarted, summary, objects, [Remedy::other(remedy)]))
 }
 
+pub fn pods_deleted(workloads: Vec<String>) -> Problem {
+    let summary = format!(
+        "the pods of {} will be deleted at the deadline of their node, past their PDBs",
+        count(workloads.len(), "workload")
+    );
+    let remedy = "to spare each node that wait, set spec.pods.surge, or add a rule with allow: [Restart]";
+    impact(ImpactKind::PodsDeleted, summary, workloads, [Remedy::edit_plan(remedy)])
+}
+
 pub fn pods_not_recreated(workloads: Vec<String>) -> Problem {
     let summary = format!(
         "{} will not create evicted pods again, because an earlier pod is not Ready",

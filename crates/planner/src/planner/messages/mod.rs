@@ -22,8 +22,8 @@ use std::borrow::Cow;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{
-    LastRun, Message, Nodes, Outlook, PlanDuration, PlanPhase, Reason, Remedy, RemedyKind, WaitingPod,
-    compose, names, visible_line,
+    LastRun, Message, Nodes, Outlook, PlanDuration, PlanPhase, Remedy, RemedyKind, WaitingPod, compose,
+    names, visible_line,
 };
 use crate::cluster::{Pdb, Pod};
 use crate::explain::Wait;
@@ -497,25 +497,17 @@ pub fn not_deleted_at_deadline(message: &Message, namespace: &str) -> Message {
 
 // --- pods ---
 
-/// Formats a reason with its budgets, if it is about budgets: `BudgetNeverAllows of shop/web`.
-pub fn cause(reason: &str, namespace: &str, budgets: &[&str]) -> String {
-    let about_budgets = Reason::parse(reason).is_some_and(Reason::is_about_budgets);
-    if !about_budgets || budgets.is_empty() {
-        return reason.to_owned();
-    }
-    let named: Vec<String> =
-        budgets.iter().take(MAX_NAMES).map(|name| format!("{namespace}/{name}")).collect();
-    if budgets.len() > MAX_NAMES {
-        format!("{reason} of {} and others", named.join(", "))
-    } else {
-        format!("{reason} of {}", named.join(" and "))
-    }
+/// Formats a reason with its first budgets: `BudgetNeverAllows of shop/web`.
+pub fn cause(reason: &str, budgets: &[String]) -> String {
+    let named = budgets.get(..MAX_NAMES).unwrap_or(budgets);
+    if named.is_empty() { reason.to_owned() } else { format!("{reason} of {}", named.join(" and ")) }
 }
 
 /// Formats the reason of a waiting pod with its budgets.
 pub fn cause_of(pod: &WaitingPod) -> String {
-    let budgets: Vec<&str> = pod.budgets.iter().map(String::as_str).collect();
-    cause(&pod.reason, &pod.namespace, &budgets)
+    let budgets =
+        pod.known_reason().map_or_default(|reason| budgets_of(reason, &pod.namespace, &pod.budgets));
+    cause(&pod.reason, &budgets)
 }
 
 /// Names several pods, with the message of the first one.

@@ -3,13 +3,15 @@
 use super::problems::{budgets_of, these_nodes};
 use super::remedies;
 use crate::api::words::{count, list, plural};
-use crate::api::{Message, Problem, ProblemReason, Reason, Remedy, compose, names};
+use crate::api::{Message, Problem, ProblemReason, Reason, Remedy, WarningReason, compose, names};
 use crate::cluster::Text;
 use crate::explain::Wait;
 
 /// How many causes a warning explains, and with how many bytes each.
 const MAX_CAUSES: usize = 3;
 const MAX_ADVICE: usize = 600;
+/// How many PDBs a condition names.
+const MAX_BLOCKERS: usize = 20;
 
 /// Returns the problem of a workload whose pod would stay on its node. It names no pod, so that a rollout changes no status.
 pub fn would_stay(namespace: &str, workload: &str, wait: &Wait) -> Problem {
@@ -55,9 +57,10 @@ pub fn would_block(Problem { reason, objects, .. }: &Problem, nodes: &[&Text]) -
     }
 }
 
-/// The summary about all causes.
-pub fn would_be_blocked(blocked: usize, all: usize) -> String {
-    format!("{blocked} of {} would be blocked", count(all, "node"))
+/// The problem that sums up all causes.
+pub fn would_be_blocked(blocked: usize, all: usize) -> Problem {
+    let summary = format!("{blocked} of {} would be blocked", count(all, "node"));
+    Problem::error(WarningReason::NodesWouldBlock, "").titled(summary)
 }
 
 /// Only the simulation of the whole run has found that these nodes stay.
@@ -74,28 +77,24 @@ pub fn simulated_cause(Problem { reason, objects, .. }: &Problem) -> Message {
     }
 }
 
-/// Returns a cause as `status.wouldBlock` has it.
-pub fn cause_of_problem(Problem { reason, objects, .. }: &Problem) -> String {
-    if objects.is_empty() { reason.clone() } else { format!("{reason} of {}", objects.join(" and ")) }
-}
-
-/// Adds to the summary what blocks the nodes. `others` more causes have no name here.
-pub fn blocked_by(summary: &str, names: &[&str], others: usize) -> String {
-    let others = if others > 0 {
-        format!(", and {} in status.wouldBlock", count(others, "more cause"))
-    } else {
-        String::new()
-    };
-    if names.is_empty() { summary.to_owned() } else { format!("{summary}, by {}{others}", names.join(", ")) }
-}
-
-/// Adds the first causes to that summary, for `status.warnings`.
-pub fn with_causes(summary: &str, causes: &[Problem]) -> String {
-    let mut sentences = vec![summary.to_owned()];
-    sentences.extend(causes.iter().take(MAX_CAUSES).map(|cause| cause.to_message().line(MAX_ADVICE)));
-    if causes.len() > MAX_CAUSES {
-        sentences.push(format!("status.wouldBlock has {}", count(causes.len() - MAX_CAUSES, "more cause")));
+/// Adds to the summary what blocks the nodes. `omitted` more causes have no name.
+pub fn blocked_by(summary: &str, names: &[&str], omitted: usize) -> String {
+    if names.is_empty() {
+        return summary.to_owned();
     }
+    let (named, others) = names.split_at(names.len().min(MAX_BLOCKERS));
+    match others.len() + omitted {
+        0 => format!("{summary}, by {}", named.join(", ")),
+        more => format!("{summary}, by {}, and {more} more; see status.wouldBlock", named.join(", ")),
+    }
+}
+
+/// Adds the first of so many causes to that summary, for `status.warnings`.
+pub fn with_causes(summary: &str, explained: &[&Problem], causes: usize) -> String {
+    let mut sentences = vec![summary.to_owned()];
+    sentences.extend(explained.iter().take(MAX_CAUSES).map(|cause| cause.to_message().line(MAX_ADVICE)));
+    let more = causes.saturating_sub(explained.len().min(MAX_CAUSES));
+    sentences.extend((more > 0).then(|| format!("status.wouldBlock has {}", count(more, "more cause"))));
     sentences.join("; ")
 }
 

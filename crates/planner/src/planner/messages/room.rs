@@ -1,7 +1,8 @@
 //! Sentences about pods that find no room.
 
-use crate::api::{Message, MovedOwner, Remedy};
+use crate::api::{Message, MovedOwner, Outlook, Reason, Remedy, RemedyKind, compose};
 use crate::cluster::{DEVICE_MARK, Pod, Unmodelled};
+use crate::explain::Wait;
 use crate::scheduler::{Lack, Misfit, Scarce, Shortage};
 
 /// A preflight finds that a node would fail.
@@ -10,8 +11,17 @@ pub fn never_empty(why: &str) -> String {
 }
 
 /// A preflight finds no node for a replacement that has to start first.
-pub fn no_room_for_surge(pod: &Pod) -> String {
-    never_empty(&format!("the replacement of pod {}/{} would find no other node", pod.namespace, pod.name))
+pub fn no_room_for_surge(pod: &Pod, awaits_surge: &Wait) -> Wait {
+    Wait {
+        reason: Reason::ReplacementPending,
+        outlook: Outlook::MayClear,
+        budgets: awaits_surge.budgets.clone(),
+        message: compose!("The replacement of pod {}/{} would find no other node.", pod.namespace, pod.name),
+        remedy: "add or uncordon a node that fits this pod".to_owned(),
+        command: None,
+        remedy_kind: RemedyKind::Other,
+        offers_plan_edit: false,
+    }
 }
 
 /// The cluster cannot spare one more node.

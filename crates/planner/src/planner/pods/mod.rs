@@ -11,6 +11,7 @@ pub mod judge;
 pub mod load_balancers;
 pub mod moved_owners;
 pub mod moving_pods;
+pub mod prospects;
 pub mod refused_losses;
 pub mod silent_operators;
 pub mod stranded;

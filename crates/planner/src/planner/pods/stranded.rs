@@ -157,10 +157,18 @@ pub fn check(
     let crowded = crowded(draft, ctx, node, pods);
     let mut left = without_room(draft, ctx, node, pods, &crowded);
     left.retain(|pod| !may_get_new_node(ctx.cluster, pod));
-    let surged = pods.surged().find(|JudgedPod { pod, .. }| {
-        !may_get_new_node(ctx.cluster, pod) && !search_room(draft, ctx, node, &[pod]).is_empty()
-    });
-    let mut first = surged.map(|judged| messages::no_room_for_surge(&judged.pod));
+    let mut first = None;
+    for judged in pods.pods.iter_mut().filter(|judged| judged.awaits_surge()) {
+        let pod = &*judged.pod;
+        if let Some(wait) = &judged.judgement.wait
+            && !may_get_new_node(ctx.cluster, pod)
+            && !search_room(draft, ctx, node, &[pod]).is_empty()
+        {
+            let wait = messages::no_room_for_surge(pod, wait);
+            first.get_or_insert_with(|| messages::never_empty(&messages::pod_message(&wait, false)));
+            judged.set_wait(wait);
+        }
+    }
     for crowded in &crowded {
         let Some(stranded) = crowded.stranded(|pod| left.iter().any(|other| other.uid == pod.uid)) else {
             continue;

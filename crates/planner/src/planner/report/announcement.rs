@@ -6,16 +6,26 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use super::drain::Drain;
-use super::fates;
 use crate::api::words::list;
-use crate::api::{DrainPlan, DrainPlanStatus, EventReason, PlanPhase, condition};
+use crate::api::{DrainPlan, EventReason, PlanPhase, condition};
 use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
-use crate::explain::{Explainer, PodLoss};
+use crate::explain::{Clock, PodLoss, Wait};
+use crate::memory::Memory;
+use crate::planner::context::Context;
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::decision::input::Settings;
+use crate::planner::draft::evictable_pods::JudgedPod;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::gates::blocked_pods;
+use crate::planner::messages;
 use crate::planner::messages::fates::{self as words, Fate};
-use crate::planner::needs::selection::{is_up_to_date, matcher, shows};
+use crate::planner::needs::selection::Selections;
+use crate::planner::needs::survey::Survey;
+use crate::planner::needs::watched::Watched;
+use crate::planner::pods::prospects::{self, Prospect};
+use crate::planner::pods::{deletions, impact};
+use crate::planner::run::{preflight, rehearsal};
+use crate::planner::stored::plan_state::PlanState;
 
 /// When the run of a plan drains nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -42,6 +52,10 @@ impl RunTime {
         }
         Some(Self::From(status.next_window.as_ref()?.0))
     }
+
+    fn begins(self) -> Option<Timestamp> {
+        if let Self::From(at) = self { Some(at) } else { None }
+    }
 }
 
 /// What the pods of one workload have to expect.
@@ -66,52 +80,83 @@ pub struct Announcement {
 impl Announcement {
     /// Returns `None` if no run is in sight.
     #[must_use]
-    pub fn of(plan: &Arc<DrainPlan>, cluster: &Cluster) -> Option<Self> {
-        let (time, status) = (RunTime::of(plan)?, plan.status.as_ref()?);
-        let is_selected = matcher(&plan.spec.nodes);
-        let when = &plan.spec.nodes.when;
-        let is_taken = |node: &&Arc<Node>| {
-            is_selected(node)
-                && (when.is_empty() || when.iter().any(|signal| shows(node, signal)))
-                && !is_up_to_date(&plan.spec, node)
-                && !is_finished(status, &node.name)
-        };
-        let left = cluster.nodes().filter(is_taken).map(|node| node.name.clone()).collect();
+    pub fn of(plan: &Arc<DrainPlan>, cluster: &Cluster, now: Timestamp) -> Option<Self> {
+        let time = RunTime::of(plan)?;
+        let left = nodes_of_run(plan, cluster, now);
         Some(Self { plan: Arc::clone(plan), time, left, workloads: BTreeMap::new() })
     }
 
-    /// Looks at so many more nodes. Returns whether none is left.
-    pub fn check_next(&mut self, nodes: usize, explainer: &Explainer<'_>, settings: &Settings) -> bool {
-        let (cluster, plan) = (explainer.cluster(), Arc::clone(&self.plan));
-        let (spec, is_selected) = (&plan.spec, &matcher(&plan.spec.nodes));
+    /// Judges the pods of so many more nodes, as a preflight does. Returns whether no node is left.
+    pub fn check_next(
+        &mut self,
+        nodes: usize,
+        cluster: &Cluster,
+        memory: &Memory,
+        settings: &Settings,
+        now: Timestamp,
+    ) -> bool {
+        let (new, clock) = (rehearsal::as_preflight(&self.plan), Clock::new(now));
+        let (trial, ctx) =
+            (PlanDraft::of(&new), Context::without_plans(cluster, memory, &clock, now, settings));
         for name in self.left.split_off(self.left.len().saturating_sub(nodes)) {
-            let Some(node) = cluster.node(&name) else { continue };
-            let drain =
-                Drain { cluster, explainer, spec, settings, policy: spec.pod_policy(), node, is_selected };
-            for pod in drain.running_pods() {
-                self.add(&drain, pod);
+            if let Some(node) =
+                cluster.node(&name).filter(|node| preflight::left_alone(&trial, node).is_none())
+            {
+                self.check_node(&trial, &ctx, node);
             }
         }
         self.left.is_empty()
     }
 
-    fn add(&mut self, drain: &Drain<'_, '_>, pod: &Pod) {
-        let Some(fate) = fates::of(drain, pod) else { return };
+    fn check_node(&mut self, trial: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) {
+        let mut pods = None;
+        blocked_pods::hold(trial, ctx, node, &mut pods);
+        let Some(mut pods) = pods else { return };
+        // During a run, the room is in use by the pods of the nodes in progress.
+        let lacks_room =
+            self.time != RunTime::Now && blocked_pods::without_room(trial, ctx, node, &mut pods).is_some();
+        let until_run = self.time.begins().map_or_default(|at| ctx.now.duration_until(at));
+        for judged in pods.pods.iter().filter(|judged| !judged.pod.terminating() && !judged.pod.finished()) {
+            let pod = &*judged.pod;
+            let stranded = prospects::stranded(&pods).find(|(other, _)| lacks_room && other.uid == pod.uid);
+            let fate = match (prospects::of(trial, ctx, judged, until_run), stranded) {
+                (Some(Prospect::Stays(wait)), _) => Some(blocks(&wait)),
+                (Some(Prospect::NeedsRepair(wait)), _) if self.is_foreseen(pod, &wait) => Some(blocks(&wait)),
+                (Some(Prospect::Deleted), _) => Some(Fate::Deleted),
+                (Some(Prospect::EndsInTime), _) => None,
+                (_, Some((_, wait))) => Some(blocks(wait)),
+                (_, None) => impact::fate(ctx, &trial.plan.spec, node, pod),
+            };
+            if let Some(fate) = fate {
+                self.add(trial, ctx, judged, fate);
+            }
+        }
+    }
+
+    /// Whether the rehearsal names the cause of a wait. It knows which of them a drain in progress has caused.
+    fn is_foreseen(&self, pod: &Pod, wait: &Wait) -> bool {
+        let budgets = messages::budgets_of(wait.reason, &pod.namespace, &wait.budgets);
+        let cause = messages::cause(wait.reason.as_str(), &budgets);
+        self.plan.status.iter().any(|status| status.would_block.contains(&cause))
+    }
+
+    fn add(&mut self, trial: &PlanDraft<'_>, ctx: &Context<'_>, judged: &JudgedPod, fate: Fate) {
+        let pod = &judged.pod;
         let itself = || OwnerRef {
             api_version: "v1".into(),
             kind: "Pod".into(),
             name: pod.name.clone(),
             uid: pod.uid.clone(),
         };
-        let owner = drain.cluster.workload_of(pod).map_or_else(itself, |owner| OwnerRef::clone(owner));
+        let owner = ctx.cluster.workload_of(pod).map_or_else(itself, |owner| OwnerRef::clone(owner));
         let key = [pod.namespace.clone(), owner.kind.clone(), owner.name.clone()];
-        let has_deadline = fates::deletes_at_deadline(drain, pod);
+        let has_deadline = deletions::deletes(trial) && deletions::is_deleted(ctx, judged);
         let new = || Expected { owner, fate: fate.clone(), lost: BTreeSet::new(), has_deadline };
         let expected = self.workloads.entry(key).or_insert_with(new);
         if fate < expected.fate {
             expected.fate = fate;
         }
-        let losses = drain.losses(pod);
+        let losses = ctx.explainer.losses(pod, &trial.policy);
         let of_data =
             losses.iter().filter(|loss| matches!(loss, PodLoss::EmptyDir(_) | PodLoss::NodeData(_)));
         expected.lost.extend(of_data.flat_map(PodLoss::details).map(str::to_owned));
@@ -121,8 +166,7 @@ impl Announcement {
     #[must_use]
     pub fn into_events(self) -> Vec<PlanEvent> {
         let spec = &self.plan.spec;
-        let begins = if let RunTime::From(at) = self.time { Some(at) } else { None };
-        let lead = words::run_begins(&self.plan.name_any(), begins, spec.time_zone().as_ref());
+        let lead = words::run_begins(&self.plan.name_any(), self.time.begins(), spec.time_zone().as_ref());
         let mut workloads = Vec::from_iter(self.workloads);
         workloads.sort_by(|(_, one), (_, other)| one.fate.cmp(&other.fate));
         let mut calm_namespaces = BTreeSet::new();
@@ -152,9 +196,24 @@ impl Announcement {
     }
 }
 
-/// Whether the run in progress is through with a node.
-fn is_finished(status: &DrainPlanStatus, node: &str) -> bool {
-    let is_listed = status.nodes.iter().any(|it| it.name == node && it.phase.has_ended());
-    let lists = [&status.more_done, &status.more_failed, &status.more_skipped];
-    !status.run_has_ended() && (is_listed || lists.iter().any(|names| names.has(node)))
+fn blocks(wait: &Wait) -> Fate {
+    Fate::Blocks(messages::pod_message(wait, false))
+}
+
+/// Returns the nodes that the run in progress has not finished, or those of the next run.
+fn nodes_of_run(plan: &DrainPlan, cluster: &Cluster, now: Timestamp) -> Vec<Text> {
+    let written = PlanState::of(plan);
+    let needs = plan.spec.has_needs().then(|| {
+        let mut watched = Watched::default();
+        watched.update(plan, cluster);
+        Survey::of(plan, &written, false, &watched, now)
+    });
+    let run = if written.finished.is_some() { PlanState::default() } else { written };
+    let mut selections = Selections::default();
+    selections.select(plan, cluster, run.started_at);
+    let is_left = |name: &&Text| match run.nodes.get(*name) {
+        Some(state) => state.is_in_progress(),
+        None => needs.as_ref().is_none_or(|needs| needs.wanted.contains_key(*name)),
+    };
+    selections.remaining(plan, &run.unlisted).by_name.iter().filter(is_left).cloned().collect()
 }

@@ -35,23 +35,12 @@ pub fn blocked_on(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanSt
     if draft.plan.spec.preflight_only && blocked > 0 {
         return Some(count(usize::try_from(blocked).ok()?, "node"));
     }
-    let foreseen = foreseen_blockers(draft);
-    match (foreseen.first(), foreseen.len().saturating_sub(1) + draft.notes.foreseen.unexplained) {
+    let foreseen = draft.notes.foreseen.blockers();
+    match (foreseen.first(), foreseen.len().saturating_sub(1) + draft.notes.foreseen.omitted) {
         (Some(first), 0) => Some((*first).to_owned()),
         (Some(first), more) => Some(format!("{first} +{more}")),
         (None, _) => Some(status.warnings.iter().find(|warning| warning.is_of_rehearsal())?.reason.clone()),
     }
-}
-
-/// Returns the PDBs that would block the next run, and the reasons of its other obstacles. The most frequent is first.
-pub fn foreseen_blockers<'d>(draft: &'d PlanDraft<'_>) -> Vec<&'d str> {
-    let mut names: Vec<&str> = Vec::new();
-    for cause in draft.notes.foreseen.problems.iter().filter(|it| it.is_foreseen_cause()) {
-        let of_cause = cause.objects.iter().chain(cause.objects.is_empty().then_some(&cause.reason));
-        let new: Vec<&str> = of_cause.map(String::as_str).filter(|name| !names.contains(name)).collect();
-        names.extend(new);
-    }
-    names
 }
 
 pub fn is_still_held(draft: &PlanDraft<'_>, ctx: &Context<'_>, listed: &WaitingPod) -> bool {

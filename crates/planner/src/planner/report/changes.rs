@@ -72,7 +72,9 @@ pub fn between<'s>(old: Option<&'s DrainPlanStatus>, new: &'s DrainPlanStatus) -
         .collect();
     changes.extend(dead_nodes(old, new));
     changes.extend(recovered(old, new).map(Change::Recovered));
-    changes.extend(new.yielded.iter().filter(|node| !old.yielded.contains(node)).map(Change::Yielded));
+    changes.extend(
+        new.notes.yielded.iter().filter(|node| !old.notes.yielded.contains(node)).map(Change::Yielded),
+    );
     changes.extend(new_holding_check(old, new).map(Change::CheckHolds));
     let is_new =
         |job: &&JobStatus| !old.jobs.iter().any(|old| old.name == job.name && old.phase == job.phase);
@@ -93,7 +95,7 @@ fn recovered<'s>(old: &'s DrainPlanStatus, new: &DrainPlanStatus) -> impl Iterat
     old.stopped_by.iter().filter(|node| {
         node.recovers_at.is_some()
             && new.stopped_by.iter().all(|other| other.name != node.name)
-            && new.worse_nodes.iter().all(|other| other.name != node.name || other.lost_at.is_none())
+            && new.notes.worse_nodes.iter().all(|other| other.name != node.name || other.lost_at.is_none())
     })
 }
 
@@ -141,10 +143,14 @@ fn is_other_stop(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
 fn new_warnings(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<Change<'static>> {
     let had = |reason: &str| old.warnings.iter().any(|it| it.reason == reason);
     let mut known: BTreeSet<_> =
-        old.run_problems.iter().chain(old.problems()).map(Problem::identity).collect();
+        old.notes.run_problems.iter().chain(old.problems()).map(Problem::identity).collect();
     // An early release has stored only the sentences.
-    let listed =
-        new.run_problems.iter().chain(new.problems()).filter(|it| old.problems.is_some() || !had(&it.reason));
+    let listed = new
+        .notes
+        .run_problems
+        .iter()
+        .chain(new.problems())
+        .filter(|it| old.problems.is_some() || !had(&it.reason));
     let present = listed.filter(|it| known.insert(it.identity())).map(Problem::to_warning);
     let foreseen = new.warnings.iter().filter(|it| it.is_of_rehearsal() && !had(&it.reason)).cloned();
     let all = present.filter(|it| !it.is_of_rehearsal()).chain(foreseen);
@@ -223,7 +229,7 @@ fn holding_check(status: &DrainPlanStatus) -> Option<&CheckStatus> {
 fn given_up<'s>(old: &'s DrainPlanStatus, new: &DrainPlanStatus) -> impl Iterator<Item = &'s NodeStatus> {
     let is_reported = |name: &String| {
         [&new.more_done, &new.more_failed, &new.more_skipped].into_iter().any(|names| names.has(name))
-            || new.yielded.iter().any(|node| node.name == *name)
+            || new.notes.yielded.iter().any(|node| node.name == *name)
             || new.nodes.iter().any(|known| known.name == *name && !is_held_by_other(known))
     };
     old.nodes.iter().filter(move |node| node.phase.is_in_progress() && !is_reported(&node.name))

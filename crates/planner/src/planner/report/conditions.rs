@@ -3,10 +3,10 @@
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 
-use super::{blockers, problems, summary};
+use super::{problems, summary};
 use crate::api::{
     DrainPlanStatus, NodeReason, NodeStatus, Outlook, PlanPhase, PlanWarning, StallReason, WaitingPod,
-    WarningReason, condition,
+    condition,
 };
 use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
@@ -305,10 +305,8 @@ fn preflight_passed(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<N
 /// `PreflightPassed` of a plan that waits. It is never True, because a rehearsal checks less than a preflight.
 fn rehearsal_failed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
     let foreseen = &draft.notes.foreseen;
-    let failure =
-        foreseen.problems.iter().find(|it| it.has(WarningReason::NodesWouldBlock) && draft.is_waiting())?;
-    let message =
-        messages::blocked_by(&failure.summary, &blockers::foreseen_blockers(draft), foreseen.unexplained);
+    let failure = foreseen.failure().filter(|_| draft.is_waiting())?;
+    let message = messages::blocked_by(&failure.summary, &foreseen.blockers(), foreseen.omitted);
     Some(NewCondition { type_: condition::PREFLIGHT_PASSED, status: false, reason: "NodesBlocked", message })
 }
 

@@ -154,7 +154,9 @@ pub fn blocked_on(budgets: &[BudgetStatus], nodes: &[NodeStatus]) -> Option<Stri
         Some((reason, _)) => reason.to_string(),
         None => most.map(|most| format!("{}/{}", most.namespace, most.name))?,
     };
-    Some(match budgets.len() + reasons.len() - 1 {
+    // Beside a lasting cause, a PDB that will allow its evictions blocks nothing.
+    let lasting = outlooks.len() + reasons.len();
+    Some(match if lasting > 0 { lasting } else { budgets.len() } - 1 {
         0 => name,
         more => format!("{name} +{more}"),
     })

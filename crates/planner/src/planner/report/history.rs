@@ -59,6 +59,8 @@ fn longest_ended_wait(node: &NodeStatus, old: &NodeStatus, now: Timestamp) -> Op
         ended.push((since.0, reason, None));
     }
     let (since, reason, budget) = ended.into_iter().min_by_key(|(since, ..)| *since)?;
+    // A pod may have waited while its node was pending.
+    let since = node.started_at.as_ref().map_or(since, |start| since.max(start.0));
     Some(LongestWait {
         reason: reason.clone(),
         budget,

@@ -1,5 +1,6 @@
 //! What users read about a plan: status, conditions, events.
 
+pub mod announcement;
 mod blockers;
 pub mod changes;
 mod columns;

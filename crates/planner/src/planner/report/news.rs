@@ -52,7 +52,7 @@ struct Candidate {
 /// Brings `reported` up to date in a status that is about to be written. Returns the events of that write.
 pub fn announce(plan: &DrainPlan, status: &mut DrainPlanStatus, now: Timestamp) -> Vec<PlanEvent> {
     let (name, old) = (plan.metadata.name.as_deref().unwrap_or_default(), plan.status.as_ref());
-    let mut reported = std::mem::take(&mut status.reported);
+    let mut reported = std::mem::take(&mut status.notes.reported);
     reported.retain(|problem| lasts(plan, status, problem, now));
     let changes = changes::between(old, status);
     for candidate in candidates(plan, status, &changes) {
@@ -60,7 +60,7 @@ pub fn announce(plan: &DrainPlan, status: &mut DrainPlanStatus, now: Timestamp) 
     }
     usual_impact::remember(status, &mut reported, now);
     let events = events::for_changes(name, old, status, &changes);
-    status.reported = reported;
+    status.notes.reported = reported;
     events
 }
 
@@ -131,8 +131,8 @@ fn lasts(plan: &DrainPlan, status: &DrainPlanStatus, problem: &ReportedProblem, 
 /// Returns the messages about a status that was written. `plan` has the status before.
 #[must_use]
 pub fn chat_notices(plan: &DrainPlan, status: &DrainPlanStatus) -> Vec<Notice> {
-    let known = plan.status.as_ref().map_or(&[][..], |old| &old.reported);
-    let mut new: Vec<_> = status.reported.iter().filter(|problem| !known.contains(problem)).collect();
+    let known = plan.status.as_ref().map_or(&[][..], |old| &old.notes.reported);
+    let mut new: Vec<_> = status.notes.reported.iter().filter(|problem| !known.contains(problem)).collect();
     let mut news = candidates(plan, status, &changes::between(plan.status.as_ref(), status));
     news.retain(|candidate| {
         let before = new.len();
@@ -156,7 +156,7 @@ pub fn chat_notices(plan: &DrainPlan, status: &DrainPlanStatus) -> Vec<Notice> {
 /// Leaves only the name of each cause that a message has explained in this run. The end of a run keeps its next steps.
 /// Returns whether the candidate is still news.
 fn omit_explained(plan: &DrainPlan, status: &DrainPlanStatus, candidate: &mut Candidate) -> bool {
-    let known = plan.status.iter().flat_map(|old| &old.reported);
+    let known = plan.status.iter().flat_map(|old| &old.notes.reported);
     let of_run =
         known.filter(|it| it.node.is_empty() && status.started_at.as_ref().is_some_and(|at| it.at >= *at));
     let is_end = candidate.rank == Some(0);
@@ -202,7 +202,7 @@ fn is_retry(status: &DrainPlanStatus) -> bool {
     let failed_at = failed.map(|run| run.finished_at.0).max();
     let mut needs =
         status.needs.iter().flat_map(|needs| &needs.nodes).filter(|need| need.state <= NeedState::Due);
-    status.reported.iter().any(|problem| problem.cause == FAILED)
+    status.notes.reported.iter().any(|problem| problem.cause == FAILED)
         && needs.all(|need| Some(need.since.0) <= failed_at)
 }
 
@@ -255,8 +255,11 @@ fn about_worse_nodes(plan: &DrainPlan, status: &DrainPlanStatus, changes: &[Chan
         problems: Vec::new(),
     };
     let mut candidates = Vec::new();
-    let lost =
-        status.worse_nodes.iter().find(|node| node.lost_at.is_some() && !old.worse_nodes.contains(node));
+    let lost = status
+        .notes
+        .worse_nodes
+        .iter()
+        .find(|node| node.lost_at.is_some() && !old.notes.worse_nodes.contains(node));
     if let Some(node) = lost.filter(|node| !node.stops) {
         let told = Problem::warning(WarningReason::NodeLost, messages::node_lost(&node.name, false));
         candidates.push(once("has lost a node", told.on([&node.name])));
@@ -268,7 +271,7 @@ fn about_worse_nodes(plan: &DrainPlan, status: &DrainPlanStatus, changes: &[Chan
     }
     // Other plans wait for the same node, and stay silent.
     let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).map(|node| &node.name);
-    let own = in_progress.chain(status.worse_nodes.iter().map(|node| &node.name));
+    let own = in_progress.chain(status.notes.worse_nodes.iter().map(|node| &node.name));
     let told: Vec<Problem> =
         with_reason(status, UNHEALTHY).filter(|it| own.clone().any(|name| it.is_on(name))).cloned().collect();
     let problems =
@@ -414,7 +417,7 @@ fn is_stop_of_failed_run(plan: &DrainPlan, status: &DrainPlanStatus) -> bool {
 fn blocked(plan: &DrainPlan, problem: &Problem) -> Option<Candidate> {
     let Problem { reason, objects, .. } = problem;
     // A report without objects stands for all of them.
-    let mut reported = plan.status.iter().flat_map(|old| &old.reported);
+    let mut reported = plan.status.iter().flat_map(|old| &old.notes.reported);
     if !objects.is_empty() && reported.any(|known| known.node.is_empty() && known.cause == *reason) {
         return None;
     }

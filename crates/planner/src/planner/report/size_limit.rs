@@ -133,10 +133,14 @@ fn size(status: &DrainPlanStatus) -> usize {
     let nodes: usize = status.nodes.iter().map(node_size).sum();
     let budgets: usize =
         status.budgets.iter().map(|budget| NODE + budget.namespace.len() + budget.name.len()).sum();
-    let yielded: usize =
-        status.yielded.iter().map(|node| NODE + node.name.len() + node.to.len() + node.message.len()).sum();
+    let yielded: usize = status
+        .notes
+        .yielded
+        .iter()
+        .map(|node| NODE + node.name.len() + node.to.len() + node.message.len())
+        .sum();
     let unanswered: usize =
-        status.unanswered.iter().map(|node| NODE + node.name.len() + UID * node.pods.len()).sum();
+        status.notes.unanswered.iter().map(|node| NODE + node.name.len() + UID * node.pods.len()).sum();
     let moved: usize = status.moved.iter().map(|owner| moved_owners::size(owner)).sum();
     let surge = |surge: &SurgedDeployment| {
         NODE + surge.name.len() + surge.pod.len() + surge.failure.as_ref().map_or(0, String::len)
@@ -145,20 +149,20 @@ fn size(status: &DrainPlanStatus) -> usize {
     let jobs: usize = status.jobs.iter().map(|job| NODE + job.node.len() + job.message.len()).sum();
     let checks: usize = status.checks.iter().map(|check| POD + check.message.len()).sum();
     let runs: usize = status.runs().iter().map(|run| NODE + run.message.len()).sum();
-    let maintained: usize = status.maintained.iter().map(|node| 2 * UID + node.name.len()).sum();
+    let maintained: usize = status.notes.maintained.iter().map(|node| 2 * UID + node.name.len()).sum();
     let needs = status.needs.iter().flat_map(|needs| &needs.nodes);
     let needs: usize = needs.map(|node| 4 * UID + node.name.len() + node.cause.len()).sum();
     let reported: usize =
-        status.reported.iter().map(|problem| 2 * UID + problem.node.len() + problem.cause.len()).sum();
+        status.notes.reported.iter().map(|problem| 2 * UID + problem.node.len() + problem.cause.len()).sum();
     let new_names = |new: &NewNodes| -> usize {
         let names = new.pools.iter().chain(&new.daemon_sets).chain(new.unhealthy_since.keys());
         let broken = new.broken.as_ref().map_or(0, |node| 3 * UID + node.name.len());
         broken + names.map(|name| UID + name.len()).sum::<usize>()
     };
     CONDITIONS
-        + status.new_nodes.as_ref().map_or(0, new_names)
+        + status.notes.new_nodes.as_ref().map_or(0, new_names)
         + Problems::MAX_BYTES
-        + status.run_problems.iter().map(Problem::size).sum::<usize>()
+        + status.notes.run_problems.iter().map(Problem::size).sum::<usize>()
         + reported
         + needs
         + maintained

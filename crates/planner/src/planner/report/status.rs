@@ -14,7 +14,7 @@ use super::counts::{self, number};
 use super::{blockers, columns, conditions, history, problems, size_limit};
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, Message, Needs, NodePhase, NodeReason, NodeStage,
-    NodeStatus, PlanPhase, Problem, ProblemReason, Problems, StallReason, WaitingFor, WaitingPod,
+    NodeStatus, Notes, PlanPhase, Problem, ProblemReason, Problems, StallReason, WaitingFor, WaitingPod,
     WarningReason, compose, condition, names,
 };
 use crate::cluster::Text;
@@ -148,30 +148,33 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     } else {
         None
     };
+    let notes = Notes {
+        preflight_at: draft.state.preflight_at.filter(|_| draft.is_preflight()).map(Time),
+        control_plane_members: draft.state.control_plane_members,
+        last_success: draft.state.last_success.map(Time),
+        checks_from: draft.state.checks_from.map(Time),
+        awaited_checks_seconds: draft.state.awaited_checks_seconds,
+        awaiting_turn_since: draft
+            .state
+            .awaiting_turn_since
+            .filter(|_| draft.state.finished.is_none())
+            .map(Time),
+        predictions: draft.state.predictions.clone(),
+        maintained: draft.state.maintained.clone(),
+        reported: old.notes.reported.clone(),
+        job_attempts: draft.state.job_attempts,
+        yielded: draft.state.yielded.clone(),
+        unanswered: draft.state.unanswered.clone(),
+        ..Notes::default()
+    };
     let mut status = DrainPlanStatus {
         started_at: draft.state.started_at.map(Time),
         run: draft.run_number(),
         last_run: draft.state.last.clone(),
-        preflight_at: if draft.is_preflight() { draft.state.preflight_at.map(Time) } else { None },
         idle_since: draft.state.idle_since.map(Time),
-        control_plane_members: draft.state.control_plane_members,
-        last_success: draft.state.last_success.map(Time),
-        checks_from: draft.state.checks_from.map(Time),
         awaiting_checks_since: draft.state.awaiting_checks_since.map(Time),
-        awaited_checks_seconds: draft.state.awaited_checks_seconds,
-        awaiting_turn_since: if draft.state.finished.is_none() {
-            draft.state.awaiting_turn_since.map(Time)
-        } else {
-            None
-        },
-        predictions: draft.state.predictions.clone(),
         lost_canaries: draft.state.lost_canaries.clone(),
-        maintained: draft.state.maintained.clone(),
-        reported: old.reported.clone(),
         jobs: draft.state.jobs.clone(),
-        job_attempts: draft.state.job_attempts,
-        yielded: draft.state.yielded.clone(),
-        unanswered: draft.state.unanswered.clone(),
         expected_end: expected
             .and_then(|course| course.ends_at.filter(|_| course.blocked.is_empty()))
             .map(as_stored),
@@ -181,7 +184,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         more_done: draft.state.unlisted.done.clone(),
         more_failed: draft.state.unlisted.failed.clone(),
         more_skipped: draft.state.unlisted.skipped.clone(),
-        ..of_present(draft, ctx, DrainPlanStatus::default())
+        ..of_present(draft, ctx, DrainPlanStatus { notes, ..DrainPlanStatus::default() })
     };
     let node_counts = status.node_counts.clone().unwrap_or_default();
     status.progress = Some(format!("{}/{}", node_counts.done, node_counts.total));
@@ -284,17 +287,20 @@ fn of_present(draft: &PlanDraft<'_>, ctx: &Context<'_>, rest: DrainPlanStatus) -
         missing_nodes: draft.state.missing.iter().cloned().collect(),
         waiting_for: waiting_for(draft),
         warnings: problems::as_warnings(draft),
-        run_problems: draft.state.warnings.clone(),
-        impact: draft.notes.foreseen.impact.clone(),
-        would_block: draft.notes.foreseen.causes.clone(),
+        impact: draft.notes.foreseen.impact(),
+        would_block: draft.notes.foreseen.would_block(),
         stopped_by: blockers::stopped_by(draft),
-        worse_nodes: draft.state.worse_nodes.clone(),
-        new_nodes: draft.state.new_nodes.clone(),
         checks: check_results(draft),
         moved: moved_owners::sorted(&draft.state.moved),
         surges: draft.state.surges.clone(),
         next_window: next_window(draft),
         needs: needs(draft),
+        notes: Notes {
+            run_problems: draft.state.warnings.clone(),
+            worse_nodes: draft.state.worse_nodes.clone(),
+            new_nodes: draft.state.new_nodes.clone(),
+            ..rest.notes
+        },
         ..rest
     }
 }

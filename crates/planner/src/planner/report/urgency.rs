@@ -26,7 +26,7 @@ pub enum StatusChange {
 /// Lists what the next decision reads back and must not miss, of a status or of a [`PlanState`]. The arguments are the parts for which
 /// the two have different names.
 macro_rules! read_back {
-    ($plan:expr, $nodes:expr, $awaited:ident, $finished:ident, $last:ident) => {{
+    ($plan:expr, $notes:expr, $nodes:expr, $awaited:ident, $finished:ident, $last:ident) => {{
         let nodes = $nodes.map(|(name, node)| {
             let pods = (
                 &node.returned,
@@ -39,19 +39,19 @@ macro_rules! read_back {
         });
         let times = (
             &$plan.started_at,
-            (&$plan.$finished, &$plan.new_nodes),
+            (&$plan.$finished, &$notes.new_nodes),
             &$plan.idle_since,
-            &$plan.checks_from,
+            &$notes.checks_from,
             &$plan.awaiting_checks_since,
-            &$plan.awaiting_turn_since,
+            &$notes.awaiting_turn_since,
         );
         let lists = (
-            &$plan.yielded,
-            &$plan.unanswered,
+            &$notes.yielded,
+            &$notes.unanswered,
             &$plan.surges,
             &$plan.jobs,
-            &$plan.worse_nodes,
-            $plan.predictions.as_ref().map(|predictions| predictions.failed),
+            &$notes.worse_nodes,
+            $notes.predictions.as_ref().map(|predictions| predictions.failed),
         );
         (
             $plan.run,
@@ -66,11 +66,11 @@ macro_rules! read_back {
 fn read_back(status: &DrainPlanStatus) -> impl PartialEq {
     let started =
         status.nodes.iter().filter(|node| node.phase != NodePhase::Pending).map(|node| (&node.name, node));
-    (status.phase, read_back!(status, started, awaiting_operators, finished_at, last_run))
+    (status.phase, read_back!(status, status.notes, started, awaiting_operators, finished_at, last_run))
 }
 
 fn read_back_of(state: &PlanState) -> impl PartialEq {
-    read_back!(state, state.nodes.iter(), awaited, finished, last)
+    read_back!(state, state, state.nodes.iter(), awaited, finished, last)
 }
 
 /// Returns the signals whose time is running. One that clears must be forgotten before it comes back.
@@ -100,7 +100,7 @@ pub fn compare(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus) -> StatusCh
     let has_other_signals = observed(old.needs.as_ref()).ne(observed(new.needs.as_ref()));
     if (old.moved != new.moved && has_new_owners(old, new))
         || has_other_signals
-        || cut_off(&old.run_problems).ne(cut_off(&new.run_problems))
+        || cut_off(&old.notes.run_problems).ne(cut_off(&new.notes.run_problems))
         || read_back(old) != read_back(new)
     {
         StatusChange::Now
@@ -129,10 +129,9 @@ fn has_same_report(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
         (&a.namespace, &a.name, a.waiting_pods) == (&b.namespace, &b.name, b.waiting_pods)
     };
     are_equal!(
-        observed_generation phase run started_at suspended_at finished_at last_run earlier_runs preflight_at idle_since missing_nodes
-        expected_end next_window progress blocked_on waiting_for needs control_plane_members warnings checks checks_from awaiting_checks_since
-        awaited_checks_seconds awaiting_turn_since lost_canaries predictions maintained reported jobs job_attempts node_counts pod_counts nodes more_done more_failed more_skipped yielded unanswered surges moved
-        problems run_problems columns impact would_block stopped_by worse_nodes new_nodes last_success
+        observed_generation phase run started_at suspended_at finished_at last_run earlier_runs idle_since missing_nodes expected_end next_window
+        progress blocked_on waiting_for needs warnings checks awaiting_checks_since lost_canaries jobs node_counts pod_counts nodes more_done
+        more_failed more_skipped surges moved problems columns impact would_block stopped_by notes
     ) && old.budgets.len() == new.budgets.len()
         && old.budgets.iter().zip(&new.budgets).all(is_same)
 }

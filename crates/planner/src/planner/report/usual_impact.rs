@@ -43,5 +43,7 @@ pub fn is_usual_impact(status: &DrainPlanStatus, kind: ImpactKind) -> bool {
     let runs = status.runs();
     let success = runs.iter().find(|run| run.phase == PlanPhase::Completed && run.node_counts.done > 0);
     let cause = with_checksum(status, kind);
-    success.is_some_and(|run| status.reported.iter().any(|it| it.cause == cause && it.at < run.finished_at))
+    success.is_some_and(|run| {
+        status.notes.reported.iter().any(|it| it.cause == cause && it.at < run.finished_at)
+    })
 }

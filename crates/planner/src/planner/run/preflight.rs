@@ -1,23 +1,24 @@
 //! Preflight: with `preflightOnly` a plan checks all nodes as if it started them, and changes nothing.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{NodeReason, condition};
-use crate::cluster::Text;
+use crate::cluster::{Node, Text};
 use crate::planner::cache::long_preflight::{CheckedNode, LongPreflight};
 use crate::planner::context::Context;
-use crate::planner::draft::evictable_pods::EvictablePods;
-use crate::planner::draft::foreseen::Impact;
+use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
+use crate::planner::draft::impact::Impact;
 use crate::planner::draft::parts::Preflight;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::round::Round;
 use crate::planner::gates::{self, capacity};
 use crate::planner::messages;
 use crate::planner::needs::selection;
-use crate::planner::pods::impact;
+use crate::planner::pods::prospects::{self, Prospect};
+use crate::planner::pods::{deletions, impact};
 use crate::planner::warnings::{node_start, set_up, versions};
 
 /// Up to this many nodes are checked in every decision.
@@ -123,18 +124,7 @@ fn check_next(
 /// Checks a node as if it was started.
 pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<CheckedNode> {
     let node = ctx.cluster.node(name)?;
-    let cordoned = || gates::unavailable::cordoned(draft, node);
-    // A standing plan takes the node for its next version.
-    let is_final = !draft.plan.spec.is_standing() && selection::is_up_to_date(&draft.plan.spec, node);
-    let up_to_date = is_final.then(|| {
-        Hold::new(
-            NodeReason::UpToDate,
-            Scope::Unavailable,
-            Ends::Never,
-            messages::up_to_date(&node.kubelet_version),
-        )
-    });
-    if let Some(hold) = up_to_date.or_else(cordoned) {
+    if let Some(hold) = left_alone(draft, node) {
         return Some(CheckedNode {
             hold,
             is_complete: true,
@@ -156,13 +146,34 @@ pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<Ch
             can_be_drained(pods.as_ref()?),
         ))
     };
+    let mut impact = impact::of_node(ctx.cluster, &ctx.explainer, &draft.plan.spec, ctx.settings, node);
+    impact.deleted = pods.as_ref().map_or_default(|pods| deleted_workloads(draft, ctx, pods));
     Some(CheckedNode {
         hold: hold.or_else(can_be_drained)?,
         is_complete: pods.as_ref().is_none_or(|pods| pods.is_complete(ctx.cluster, ctx.memory)),
         warnings: node_start::warnings(draft, ctx, node, pods.as_ref()),
-        impact: impact::of_node(ctx.cluster, &ctx.explainer, &draft.plan.spec, ctx.settings, node),
+        impact,
         pods,
     })
+}
+
+/// Returns why a run would pass over a node.
+pub fn left_alone(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
+    // A standing plan takes the node for its next version.
+    if !draft.plan.spec.is_standing() && selection::is_up_to_date(&draft.plan.spec, node) {
+        let message = messages::up_to_date(&node.kubelet_version);
+        return Some(Hold::new(NodeReason::UpToDate, Scope::Unavailable, Ends::Never, message));
+    }
+    gates::unavailable::cordoned(draft, node)
+}
+
+/// Returns the workloads of the pods that the plan would delete at the deadline of their node.
+fn deleted_workloads(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods) -> BTreeSet<String> {
+    let is_deleted = |judged: &&JudgedPod| {
+        deletions::deletes(draft)
+            && matches!(prospects::of(draft, ctx, judged, SignedDuration::ZERO), Some(Prospect::Deleted))
+    };
+    pods.to_evict().filter(is_deleted).map(|judged| impact::workload_name(ctx.cluster, &judged.pod)).collect()
 }
 
 fn pause(nodes: usize) -> SignedDuration {

@@ -21,7 +21,7 @@ pub fn find_needs(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         draft.stall(StallReason::InvalidSpec, problem);
         return;
     }
-    if spec.nodes.when.is_empty() && !spec.is_standing() {
+    if !spec.has_needs() {
         return;
     }
     let survey = survey(draft, ctx);

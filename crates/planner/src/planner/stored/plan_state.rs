@@ -251,26 +251,26 @@ impl PlanState {
             started_at: status.started_at.as_ref().map(|time| time.0),
             finished: finished
                 .map(|(at, phase)| (at, phase.filter(|phase| is_end(*phase)).unwrap_or(PlanPhase::Failed))),
-            yielded: status.yielded.clone(),
-            unanswered: status.unanswered.clone(),
+            yielded: status.notes.yielded.clone(),
+            unanswered: status.notes.unanswered.clone(),
             surges: status.surges.clone(),
             moved: status.moved.iter().map(|owner| (owner.uid.as_str().into(), Arc::clone(owner))).collect(),
-            preflight_at: status.preflight_at.as_ref().map(|time| time.0),
+            preflight_at: status.notes.preflight_at.as_ref().map(|time| time.0),
             idle_since: status.idle_since.as_ref().map(|time| time.0),
-            checks_from: status.checks_from.as_ref().map(|time| time.0),
+            checks_from: status.notes.checks_from.as_ref().map(|time| time.0),
             awaiting_checks_since: status.awaiting_checks_since.as_ref().map(|time| time.0),
-            awaited_checks_seconds: status.awaited_checks_seconds,
-            awaiting_turn_since: status.awaiting_turn_since.as_ref().map(|time| time.0),
-            predictions: status.predictions.clone(),
+            awaited_checks_seconds: status.notes.awaited_checks_seconds,
+            awaiting_turn_since: status.notes.awaiting_turn_since.as_ref().map(|time| time.0),
+            predictions: status.notes.predictions.clone(),
             lost_canaries: status.lost_canaries.clone(),
-            worse_nodes: status.worse_nodes.clone(),
-            new_nodes: status.new_nodes.clone(),
-            last_success: status.last_success.as_ref().map(|time| time.0),
-            maintained: status.maintained.clone(),
+            worse_nodes: status.notes.worse_nodes.clone(),
+            new_nodes: status.notes.new_nodes.clone(),
+            last_success: status.notes.last_success.as_ref().map(|time| time.0),
+            maintained: status.notes.maintained.clone(),
             jobs: status.jobs.clone(),
-            job_attempts: status.job_attempts,
+            job_attempts: status.notes.job_attempts,
             missing: status.missing_nodes.iter().cloned().collect(),
-            control_plane_members: status.control_plane_members,
+            control_plane_members: status.notes.control_plane_members,
             warnings: warnings_of(status),
             nodes,
             unlisted: Arc::new(unlisted),
@@ -361,8 +361,8 @@ fn warnings_of(status: &DrainPlanStatus) -> Vec<Problem> {
 fn evicted_from_unlisted(status: &DrainPlanStatus) -> i32 {
     let total = status.pod_counts.as_ref().map_or(0, |counts| counts.evicted);
     let listed = status.nodes.iter().map(|node| node.pods_evicted);
-    let listed = listed.chain(status.yielded.iter().map(|node| node.pods_evicted));
-    let listed = listed.chain(status.unanswered.iter().map(|node| node.pods_evicted));
+    let listed = listed.chain(status.notes.yielded.iter().map(|node| node.pods_evicted));
+    let listed = listed.chain(status.notes.unanswered.iter().map(|node| node.pods_evicted));
     total.saturating_sub(listed.fold(0, i32::saturating_add)).max(0)
 }
 

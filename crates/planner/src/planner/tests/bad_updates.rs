@@ -356,7 +356,7 @@ fn the_status_names_a_reboot_that_never_came_and_its_retry() {
 fn a_retry_that_cannot_start_does_not_make_the_stop_news_again() {
     let mut world = without_gpus();
     let reported =
-        |world: &World| world.status("p").reported.iter().find(|it| it.cause == "NodeNotBack").cloned();
+        |world: &World| world.status("p").notes.reported.iter().find(|it| it.cause == "NodeNotBack").cloned();
     let first = reported(&world);
     assert!(first.is_some());
     world.cluster.apply_pod(Pod { owner: None, ..pod("lone", "lone", Some("a")) });

@@ -65,9 +65,9 @@ fn run(world: &mut World, seconds: usize) -> Vec<(String, String)> {
             let before = world.plans.readable.clone();
             world.step();
             for (old, new) in before.iter().zip(&world.plans.readable) {
-                let known = old.status.iter().flat_map(|status| &status.yielded);
+                let known = old.status.iter().flat_map(|status| &status.notes.yielded);
                 let known: Vec<_> = known.collect();
-                let now = new.status.iter().flat_map(|status| &status.yielded);
+                let now = new.status.iter().flat_map(|status| &status.notes.yielded);
                 gave_way.extend(
                     now.filter(|node| !known.contains(node)).map(|node| (node.name.clone(), node.to.clone())),
                 );
@@ -102,7 +102,7 @@ fn uncordons_the_later_of_two_deadlocked_nodes_once() {
     assert_eq!(run(&mut world, 30), b_to_a());
     assert_eq!(world.phase("p"), PlanPhase::Completed);
     let status = world.status("p");
-    assert_eq!(status.yielded, []);
+    assert_eq!(status.notes.yielded, []);
     let evicted = i32::try_from(world.evicted.len()).unwrap();
     assert_eq!(status.pod_counts.as_ref().unwrap().evicted, evicted, "none is lost and none counted twice");
     assert!(["a", "b"].iter().all(|node| !world.cordoned(node) && world.marks(node).is_empty()));

@@ -358,7 +358,7 @@ fn a_reverted_node_goes_unless_the_plan_is_paused() {
     assert!(world.errors().contains("kubectl delete nodeclaim claim-new"), "{}", world.errors());
     world.replace("new", "newer");
     world.after(10);
-    assert_eq!((world.errors().as_str(), world.status("p").new_nodes.is_none()), ("", true));
+    assert_eq!((world.errors().as_str(), world.status("p").notes.new_nodes.is_none()), ("", true));
 }
 
 #[test]
@@ -420,10 +420,10 @@ fn a_failed_run_ends_its_watch_when_no_node_is_left() {
     let mut world = pool(&json!({"maxFailedNodes": 0}));
     world.run(None);
     world.after(60);
-    assert!(world.status("p").run_has_ended() && world.status("p").new_nodes.is_some());
+    assert!(world.status("p").run_has_ended() && world.status("p").notes.new_nodes.is_some());
     world.drift(&[]);
     world.after(1);
-    assert_eq!(world.status("p").new_nodes, None);
+    assert_eq!(world.status("p").notes.new_nodes, None);
 }
 
 /// The broken node that had replaced `a` is gone, and has been for an hour.
@@ -466,7 +466,7 @@ fn the_stop_for_a_lost_node_ends_with_a_revert_or_an_acceptance() {
 
     let mut world = with_lost_node(pool(&json!({})));
     let created =
-        world.status("p").new_nodes.as_ref().unwrap().broken.as_ref().unwrap().created_at.0.to_string();
+        world.status("p").notes.new_nodes.as_ref().unwrap().broken.as_ref().unwrap().created_at.0.to_string();
     world.edit_plan("p", |plan| {
         plan.metadata.annotations = Some([(names::LOSSES_ACCEPTED.to_owned(), created)].into());
     });

@@ -359,7 +359,7 @@ fn a_node_is_released_three_times_at_most() {
         assert!(world.cordoned("a"), "start {number}");
         world.wait(300 << (number - 1));
         world.steps(5);
-        assert_eq!((world.cordoned("a"), world.status("p").unanswered[0].times), (false, number));
+        assert_eq!((world.cordoned("a"), world.status("p").notes.unanswered[0].times), (false, number));
     }
     replace(&mut world, 4);
     assert!(!world.cordoned("a"));

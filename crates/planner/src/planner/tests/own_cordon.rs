@@ -68,7 +68,7 @@ fn a_daemon_set_that_fails_only_with_the_update_holds_the_node_which_is_uncordon
     assert!(world.cordoned("b") && !world.announced("b"));
     world.after(1);
     assert!(!world.cordoned("b") && !world.claimed("b"));
-    assert!(world.status("p").yielded[0].message.contains("shop/store-1"));
+    assert!(world.status("p").notes.yielded[0].message.contains("shop/store-1"));
 
     // A second drain would only repeat that.
     start_store(&mut world, true);

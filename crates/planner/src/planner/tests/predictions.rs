@@ -99,7 +99,7 @@ fn a_pod_for_which_no_room_was_expected_proves_nothing_wrong() {
     world.wait(10);
     world.step();
     assert_state(&world, &["a"], "waits until the pods of a are scheduled");
-    assert!(!world.status("p").predictions.as_ref().unwrap().failed);
+    assert!(!world.status("p").notes.predictions.as_ref().unwrap().failed);
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn a_node_that_starts_beside_another_plan_makes_no_prediction() {
     replace_with_pending(&mut world, Pod { placement, ..pod("late", "b0", None) });
     world.wait(61);
     world.step();
-    assert!(!world.status("p").predictions.as_ref().unwrap().failed);
+    assert!(!world.status("p").notes.predictions.as_ref().unwrap().failed);
 }
 
 #[test]

@@ -132,7 +132,7 @@ fn preflight_over_many_nodes_runs_at_intervals() {
     world = world.plan("p", &over(&nodes, &json!({"preflightOnly": true})));
     world.run(None);
     let first = world.status("p").clone();
-    assert_eq!(first.preflight_at.as_ref().map(|at| at.0), Some(START));
+    assert_eq!(first.notes.preflight_at.as_ref().map(|at| at.0), Some(START));
     assert_eq!(condition(&world, "PreflightPassed").unwrap().0, "False");
     // What changes meanwhile is seen at the next look.
     world.cluster.apply_budget(pdb("web", "minAvailable", 1));
@@ -154,7 +154,10 @@ fn preflight_over_many_nodes_runs_at_intervals() {
     assert_eq!(world.status("p").node_counts.as_ref().unwrap().total, 55);
     world.edit_plan("p", |plan| plan.spec.preflight_only = false);
     world.run(Some("spare"));
-    assert_eq!((world.phase("p"), world.status("p").preflight_at.clone()), (PlanPhase::Completed, None));
+    assert_eq!(
+        (world.phase("p"), world.status("p").notes.preflight_at.clone()),
+        (PlanPhase::Completed, None)
+    );
 }
 
 #[test]
@@ -194,8 +197,9 @@ fn preflight_over_many_nodes_repeats_only_what_lacked_an_answer() {
             if !decided.permissions.is_empty() {
                 world.memory.permissions.record(None, Permission::Granted, world.now);
             }
-            let is_new =
-                |status: &DrainPlanStatus| status.preflight_at.as_ref().is_some_and(|at| at.0 == world.now);
+            let is_new = |status: &DrainPlanStatus| {
+                status.notes.preflight_at.as_ref().is_some_and(|at| at.0 == world.now)
+            };
             if let Some(status) = decided.plans.into_iter().find_map(|plan| plan.status).filter(is_new) {
                 break status;
             }

@@ -6,6 +6,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::machines::*;
 use super::*;
+use crate::planner::Announcement;
 
 /// Returns three nodes whose agents work, and the plan of docs/guides/reboots.md with changes.
 pub(super) fn weekly(changes: &Value) -> World {
@@ -56,8 +57,75 @@ fn the_columns_and_conditions_name_each_budget_that_would_block() {
     world.run(None);
     let status = world.status("p");
     assert_eq!(status.blocked_on.as_deref(), Some("shop/db +104"));
-    assert_eq!((status.would_block.len(), status.problems.as_ref().unwrap().omitted), (100, 95));
+    assert_eq!((status.would_block.len(), status.problems.as_ref().unwrap().omitted), (100, 101));
     assert_eq!(failure(&weekly(&json!({}))), None);
+}
+
+/// Returns the notes of the Events for tenants about a plan that takes all nodes in each window.
+fn announced(world: &World) -> Vec<String> {
+    let plan = Arc::clone(&world.plans.readable[0]);
+    let mut announcement = Announcement::of(&plan, &world.cluster, world.now).unwrap();
+    assert!(announcement.check_next(3, &world.cluster, &world.memory, &world.settings, world.now));
+    announcement.into_events().into_iter().map(|event| event.note).collect()
+}
+
+fn in_each_window(changes: &Value) -> World {
+    let mut spec =
+        json!({"repeat": "EachWindow", "nodes": {"when": null}, "afterDrain": {"reboot": "Always"}});
+    json_patch::merge(&mut spec, changes);
+    let mut world = blocked(&spec);
+    world.allow_deletions("true");
+    world.wait(10);
+    world.run(None);
+    world
+}
+
+#[test]
+fn the_impact_and_the_tenant_learn_of_deletions_at_the_deadline() {
+    for (on_timeout, is_deleted) in [("DeletePods", true), ("Uncordon", false)] {
+        let world = in_each_window(&json!({"onNodeTimeout": on_timeout}));
+        let (status, notes) = (world.status("p"), announced(&world));
+        assert_eq!(status.impact.iter().any(|it| it.reason == "PodsDeleted"), is_deleted);
+        assert_eq!(status.would_block.is_empty(), is_deleted);
+        let fate = if is_deleted { "so it deletes them at the deadline" } else { "db blocks the run" };
+        assert!(notes[0].contains(fate), "{notes:?}");
+    }
+}
+
+#[test]
+fn a_tenant_reads_of_no_move_that_would_find_no_room() {
+    let mut world = in_each_window(&json!({"pods": {"surge": "WhenBlocked"}}));
+    for name in ["b", "c"] {
+        world.set_node(name, |node| node.unschedulable = true);
+    }
+    world.wait(10);
+    world.run(None);
+    assert!(!world.status("p").would_block.is_empty());
+    assert!(announced(&world)[0].contains("db blocks the run"), "{:?}", announced(&world));
+}
+
+#[test]
+fn a_tenant_reads_that_the_run_waits_for_its_job() {
+    let mut world = in_each_window(&json!({"pods": {"rules": [{"action": "AwaitCompletion"}]}}));
+    world.cluster.apply_job(super::losses::job(None));
+    world.cluster.apply_pod(super::running_jobs::backup());
+    let notes = announced(&world);
+    assert!(notes.iter().any(|it| it.contains("waits for the end of the pods of Job backup")), "{notes:?}");
+}
+
+#[test]
+fn a_status_explains_one_cause_of_each_reason_first() {
+    let mut world = blocked(&json!({}));
+    for number in 0..9 {
+        world = world.service(&format!("app{number}"), &["a", "b"], Some(("maxUnavailable", 0)));
+    }
+    world.cluster.apply_pod(Pod { local_volumes: empty_dirs(&["tmp"]), ..pod("zoo-0", "zoo", Some("c")) });
+    world.wait(10);
+    world.run(None);
+    let causes = world.status("p").problems().iter().filter(|it| it.is_foreseen_cause());
+    let reasons: Vec<&str> = causes.map(|it| &*it.reason).collect();
+    assert_eq!(reasons, [&["BudgetNeverAllows"; 3][..], &["LocalData"]].concat());
+    assert!(world.status("p").condition("PreflightPassed").unwrap().message.contains("shop/app8"));
 }
 
 #[test]

@@ -54,7 +54,10 @@ fn the_drain_of_a_sick_node_is_tried_again_behind_its_cordon_and_reported_once()
     world.after(HOUR);
     assert_eq!((world.evicted.len(), world.need("a")), (1, Some(NeedState::KeptOut)));
     assert!(!world.changes.iter().any(|(_, change)| *change == NodeChange::Uncordon));
-    assert!(world.chat.last().unwrap().starts_with("has completed") && world.status("p").reported.is_empty());
+    assert!(
+        world.chat.last().unwrap().starts_with("has completed")
+            && world.status("p").notes.reported.is_empty()
+    );
 }
 
 #[test]

@@ -305,5 +305,5 @@ fn names_the_pod_that_matters_most_and_counts_as_the_plan_does() {
         Some("3 pods left, 2 waiting; first shop/zoo-0 (LocalData)")
     );
     assert_eq!(status.pod_counts.as_ref().map(|pods| (pods.waiting, pods.terminating)), Some((2, 1)));
-    assert_eq!(status.blocked_on.as_deref(), Some("LocalData +1"));
+    assert_eq!(status.blocked_on.as_deref(), Some("LocalData"), "PDB api will allow its next eviction");
 }

@@ -299,7 +299,7 @@ fn a_preflight_looks_for_room_for_the_replacement() {
         world.set_node("spare", |node| node.unschedulable = is_cordoned);
         world.run(None);
         let found = world.status("p").conditions.iter().find(|of| of.type_ == "PreflightPassed").unwrap();
-        let says_so = found.message.contains("the replacement of pod shop/queue-0 would find no other node");
+        let says_so = found.message.contains("The replacement of pod shop/queue-0 would find no other node");
         assert_eq!((&*found.status, says_so), (passed, is_cordoned), "{found:?}");
     }
 }

@@ -407,7 +407,7 @@ fn accept(world: &mut WorldState, name: &str) {
     for node in nodes {
         world.store.put_node(node);
     }
-    let mut worse = plan.status.iter().flat_map(|status| &status.worse_nodes);
+    let mut worse = plan.status.iter().flat_map(|status| &status.notes.worse_nodes);
     if let Some(lost_at) = worse.find(|node| node.stops).and_then(|node| node.lost_at.as_ref()) {
         let mut plan = plan.clone();
         let annotations = plan.metadata.annotations.get_or_insert_default();

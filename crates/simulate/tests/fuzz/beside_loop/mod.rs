@@ -121,7 +121,7 @@ fn with_plan(seed: u64) -> Result<Outcome, Wrong> {
 /// Returns what a status says about a node that its update may have broken.
 fn blamed_node(status: &DrainPlanStatus) -> Option<String> {
     let failed = status.stopped_by.first().map(|node| format!("{} has failed: {}", node.name, node.cause));
-    let lost = status.worse_nodes.iter().find(|node| node.lost_at.is_some());
+    let lost = status.notes.worse_nodes.iter().find(|node| node.lost_at.is_some());
     failed.or(lost.map(|node| format!("{} counts as lost", node.name)))
 }
 

@@ -69,7 +69,7 @@ impl Deadlocks {
                 let Some(decider) = world.processes().get(*process) else { return Ok(()) };
                 let known = decider.behind_since(moment.wall);
                 let yields = world.store().plans().filter_map(|plan| plan.status.as_ref());
-                let last = yields.flat_map(|status| &status.yielded).map(|node| node.at.0).max();
+                let last = yields.flat_map(|status| &status.notes.yielded).map(|node| node.at.0).max();
                 let led = world.led_since(*process);
                 let first = self.decides.entry(*process).or_insert((led, moment.wall));
                 if first.0 != led {

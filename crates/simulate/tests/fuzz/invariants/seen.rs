@@ -61,7 +61,7 @@ impl Seen {
 fn told(status: Option<&DrainPlanStatus>) -> BTreeSet<String> {
     let mut told = BTreeSet::new();
     let Some(status) = status else { return told };
-    told.extend(status.yielded.iter().map(|_| "node gave way".to_owned()));
+    told.extend(status.notes.yielded.iter().map(|_| "node gave way".to_owned()));
 
     told.extend(status.phase.map(|phase| format!("plan {phase:?}")));
     told.extend(status.waiting_for.iter().map(|waiting| format!("next node waits: {}", waiting.reason)));

@@ -210,7 +210,8 @@ pub fn transitions<'s>(
 
 /// Returns a status without the workloads that are not back. They are followed after the end of their plan.
 fn result_of(status: &DrainPlanStatus) -> DrainPlanStatus {
-    let mut result = DrainPlanStatus { moved: Vec::new(), reported: Vec::new(), ..status.clone() };
+    let mut result = DrainPlanStatus { moved: Vec::new(), ..status.clone() };
+    result.notes.reported.clear();
     result.warnings.retain(|warning| warning.reason != "WorkloadNotBack");
     if let Some(problems) = &mut result.problems {
         problems.items.retain(|problem| problem.reason != "WorkloadNotBack");

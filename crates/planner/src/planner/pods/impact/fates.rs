@@ -1,52 +1,34 @@
-//! What a run does to each pod of a node.
+//! How a pod leaves its node, if nothing holds it there.
 
 use super::drain::Drain;
 use super::outage;
-use crate::api::{OnNodeTimeout, Outlook, Reason};
-use crate::budget;
-use crate::cluster::{Pod, RestartPolicy};
-use crate::explain::{Treatment, Wait, allows_deletions, restart_cost};
+use crate::api::{DrainPlanSpec, Reason};
+use crate::cluster::{Node, Pod, RestartPolicy};
+use crate::explain::restart_cost;
+use crate::planner::context::Context;
 use crate::planner::messages::fates::Fate;
-use crate::planner::messages::pod_message;
+use crate::planner::needs::selection::matcher;
 
-/// Returns the fate of a pod; `None` if the run leaves the pod alone.
-pub fn of(drain: &Drain<'_, '_>, pod: &Pod) -> Option<Fate> {
-    let Drain { cluster, explainer, policy, .. } = drain;
-    let judgement = explainer.judge_with_node(pod, policy);
-    if judgement.treatment == Treatment::Ignore {
-        return None;
-    }
-    if judgement.is_restarted {
-        return Some(Fate::Restarted(restart_cost(cluster, pod)));
-    }
-    if judgement.moved_by_surge {
-        return Some(Fate::Moved);
-    }
-    let awaits_operator = judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingOperator);
-    let is_lasting = |wait: &Wait| {
-        wait.outlook == Outlook::NeverClears
-            || wait.reason == Reason::BudgetNeverAllows
-            || (awaits_operator && budget::blocks_as_single_instance(cluster, pod))
-    };
-    if let Some(wait) = judgement.wait.filter(is_lasting).or_else(|| explainer.wait_at_minimum(pod, policy)) {
-        let is_deleted = deletes_at_deadline(drain, pod)
-            && judgement.treatment == Treatment::Evict
-            && wait.reason != Reason::ReturnsToNode;
-        return Some(if is_deleted { Fate::Deleted } else { Fate::Blocks(pod_message(&wait, false)) });
-    }
-    Some(if awaits_operator {
+/// Returns the fate of a pod; `None` if its team need not know.
+pub fn fate(ctx: &Context<'_>, spec: &DrainPlanSpec, node: &Node, pod: &Pod) -> Option<Fate> {
+    let Context { cluster, explainer, settings, .. } = ctx;
+    let is_selected = &matcher(&spec.nodes);
+    let drain = Drain { cluster, explainer, spec, settings, policy: spec.pod_policy(), node, is_selected };
+    let judgement = explainer.judge(pod, &drain.policy);
+    let waits_for = |reason| judgement.wait.as_ref().is_some_and(|wait| wait.reason == reason);
+    Some(if judgement.is_restarted {
+        Fate::Restarted(restart_cost(cluster, pod))
+    } else if judgement.moved_by_surge {
+        Fate::Moved
+    } else if waits_for(Reason::AwaitingOperator) {
         Fate::LeftToOperator
     } else if pod.restart_policy == RestartPolicy::Always {
-        outage::of(drain, pod).map_or(Fate::Evicted, Fate::Down)
+        outage::of(&drain, pod).map_or(Fate::Evicted, Fate::Down)
     } else if drain.loses_work(pod) {
         Fate::CutOff
+    } else if waits_for(Reason::AwaitingCompletion) {
+        Fate::Awaited
     } else {
         return None;
     })
-}
-
-/// Whether the plan deletes a pod that is still there at the deadline of its node.
-pub fn deletes_at_deadline(drain: &Drain<'_, '_>, pod: &Pod) -> bool {
-    drain.spec.on_node_timeout() == OnNodeTimeout::DeletePods
-        && allows_deletions(drain.cluster, &pod.namespace)
 }

@@ -1,6 +1,5 @@
 //! What a run costs even if it succeeds. Preflight, rehearsal, forecast and `drain --dry-run` all ask [`of_node`].
 
-pub mod announcement;
 mod drain;
 mod fates;
 mod outage;
@@ -9,12 +8,13 @@ use jiff::Timestamp;
 
 use self::drain::Drain;
 pub use self::drain::{has_own_work, is_hook_of_chart};
+pub use self::fates::fate;
 use crate::api::{DrainPlanSpec, Problem, WaitFor};
 use crate::cluster::{Cluster, Node, Pod, RestartPolicy, System, Text};
 use crate::explain::{Clock, Explainer, PodLoss};
 use crate::memory::Memory;
 use crate::planner::decision::input::Settings;
-use crate::planner::draft::foreseen::Impact;
+use crate::planner::draft::impact::Impact;
 use crate::planner::messages::impact::drain_lacks_room;
 use crate::planner::needs::selection::matcher;
 use crate::planner::stored::marks::NO_LOAD_BALANCERS;

@@ -37,10 +37,10 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
         |it: &Problem| it.warning_reason().is_some_and(|reason| reason != WarningReason::NodesWouldBlock);
     let awaits_check = all.iter().any(|it| it.is_error() && it.has(NodeReason::AwaitingCheck));
     let is_told = |it: &Problem| awaits_check && it.has(WarningReason::CheckCannotPass);
-    let foreseen = draft.notes.foreseen.problems.iter();
+    let foreseen = draft.notes.foreseen.listed();
     all.extend(foreseen.filter(|it| (shows_all || is_of_set_up(it)) && !is_told(it)).cloned());
     if shows_all {
-        unlisted += draft.notes.foreseen.unexplained;
+        unlisted += draft.notes.foreseen.unexplained();
     }
     failures::add_of_run(draft, ctx, status, &mut all);
     let dead = dead_nodes(draft, ctx, status, &all);
@@ -175,5 +175,5 @@ pub fn as_warnings(draft: &PlanDraft<'_>) -> Vec<PlanWarning> {
         warnings.retain(|warning| kinds.insert(&warning.reason));
     }
     let sentences = warnings.into_iter().take(MAX_WARNINGS).map(Problem::to_warning);
-    sentences.chain(draft.notes.foreseen.warnings.iter().cloned()).collect()
+    sentences.chain(draft.notes.foreseen.warnings()).collect()
 }
