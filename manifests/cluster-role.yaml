@@ -53,6 +53,10 @@ rules:
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers]
   verbs: [list, watch]
+# Say before a run that a quota has no room for a replacement. Plans also work without this.
+- apiGroups: [""]
+  resources: [resourcequotas]
+  verbs: [list, watch]
 # Count the free devices. Without this, nodes whose pods have resource claims go one at a time.
 - apiGroups: [resource.k8s.io]
   resources: [resourceslices, resourceclaims]

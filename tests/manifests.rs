@@ -55,6 +55,7 @@ fn permissions_are_exactly_the_used_ones() {
         .collect();
     let set = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<BTreeSet<_>>();
     let intermediaries = set(&[
+        "/resourcequotas",
         "/services",
         "admissionregistration.k8s.io/mutatingwebhookconfigurations",
         "admissionregistration.k8s.io/validatingwebhookconfigurations",

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{PlanPhase, condition};
 use futures::future::try_join_all;
 use harness::{CaseEnv, Check, Recorder, Template, TestNamespace};
@@ -107,7 +107,15 @@ async fn tenants_read_what_a_run_does_to_their_pods(env: CaseEnv) -> Result<()> 
     for (namespace, _) in tenants.iter().filter(|(_, kind)| *kind == Kind::ShutStatefulSet) {
         allow(&env, &namespace.name).await?;
     }
+    let capped = &tenants.first().context("no tenant")?.0.name;
+    testbed.kubectl(&["create", "quota", "cap", "-n", capped, "--hard=pods=2"]).await?;
     plan.change(json!({"pods": {"surge": "WhenBlocked", "rules": [{"allow": ["Restart"]}]}})).await?;
+    plan.shows("that a quota has no room for a move", TIMEOUT, |status| {
+        status.would_block == [format!("BudgetNeverAllows of {capped}/app")]
+            && status.warnings.iter().any(|it| it.message.contains("ResourceQuota cap has no room"))
+    })
+    .await?;
+    testbed.kubectl(&["delete", "quota", "cap", "-n", capped]).await?;
     plan.shows("no failure", TIMEOUT, |status| status.condition(condition::PREFLIGHT_PASSED).is_none())
         .await?;
     let beforehand = |kind| match kind {

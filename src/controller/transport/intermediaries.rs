@@ -1,4 +1,4 @@
-//! Reads the admission webhooks, the autoscalers and the load balancers. A drain works without them, so a missing permission is no error.
+//! Reads the admission webhooks, the autoscalers, the quotas and the load balancers. A drain works without them, so a missing permission is no error.
 
 use std::collections::BTreeMap;
 use std::future::ready;
@@ -11,7 +11,7 @@ use k8s_openapi::api::admissionregistration::v1::{
     MutatingWebhookConfiguration, ValidatingWebhookConfiguration,
 };
 use k8s_openapi::api::autoscaling::v2::HorizontalPodAutoscaler;
-use k8s_openapi::api::core::v1::Service;
+use k8s_openapi::api::core::v1::{ResourceQuota, Service};
 use kube::api::ListParams;
 use kube::runtime::WatchStreamExt as _;
 use kube::runtime::watcher::{Config, Event, watcher};
@@ -24,13 +24,16 @@ use super::call::{REQUEST_TIMEOUT, with_timeout};
 use super::connection::url_path::segment;
 use super::observation::Observation;
 use crate::cluster::{
-    Autoscaler, Autoscalers, Intermediaries, LoadBalancer, RevisionService, Selector, Webhook,
+    Admission, Autoscaler, Autoscalers, Intermediaries, LoadBalancer, Quota, RevisionService, Selector,
+    Webhook,
 };
 
 /// How often the webhooks are read without a change of their configurations, because their Services may have changed.
 const INTERVAL: Duration = Duration::from_mins(1);
 /// How long changes are collected.
 const COALESCE: Duration = Duration::from_millis(50);
+/// The same for quotas. Each new pod changes one, and each change makes the controller judge all pods again.
+const QUOTA_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Reads the autoscalers once; `None` if they cannot be listed.
 pub async fn read_autoscalers(api: Api<HorizontalPodAutoscaler>) -> Option<Autoscalers> {
@@ -130,6 +133,11 @@ pub async fn watch(
     let mut special_services = Entries::new(|service| {
         Some((LoadBalancer::of(service), RevisionService::of(service))).filter(|found| *found != (None, None))
     });
+    let mut quota_events = events::<ResourceQuota>(&client);
+    let mut quotas = Entries::new(|quota: &ResourceQuota| Quota::of(&serde_json::to_value(quota).ok()?));
+    let mut quota_turn = tokio::time::interval(QUOTA_INTERVAL);
+    quota_turn.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut has_new_quotas = false;
     let mut sent = Intermediaries::default();
     let mut reading = tokio::time::interval(INTERVAL);
     reading.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
@@ -153,6 +161,11 @@ pub async fn watch(
                     continue;
                 }
             }
+            Some(event) = quota_events.next() => {
+                has_new_quotas |= quotas.take_in(event);
+                continue;
+            }
+            _ = quota_turn.tick(), if has_new_quotas => has_new_quotas = false,
             _ = reading.tick() => {
                 webhooks_tried = true;
                 match with_timeout(REQUEST_TIMEOUT, webhooks(&client)).await {
@@ -169,13 +182,14 @@ pub async fn watch(
             autoscalers: autoscalers.known.values().cloned().collect(),
             load_balancers: special_services.known.values().filter_map(|(it, _)| it.clone()).collect(),
             revision_services: special_services.known.values().filter_map(|(_, it)| it.clone()).collect(),
+            admission: Admission { quotas: quotas.known.values().cloned().collect(), ..Admission::default() },
             ..Intermediaries::default()
         };
         if present != sent {
             sent = present.clone();
             let _ = sender.send(Observation::Intermediaries(present)).await;
         }
-        if webhooks_tried && autoscalers.was_tried && special_services.was_tried {
+        if webhooks_tried && autoscalers.was_tried && special_services.was_tried && quotas.was_tried {
             were_read.cancel();
         }
     }

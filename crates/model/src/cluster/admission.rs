@@ -87,7 +87,8 @@ pub struct Quota {
 
 impl Quota {
     /// Returns `None` for a quota that limits only other objects.
-    pub(super) fn of(object: &Value) -> Option<Self> {
+    #[must_use]
+    pub fn of(object: &Value) -> Option<Self> {
         let text = |path: &str| object.pointer(path).and_then(Value::as_str);
         let of_pods = |path: &str| {
             let all = Resources::of_json(object.pointer(path));

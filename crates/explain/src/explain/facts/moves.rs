@@ -71,6 +71,18 @@ impl<'a> Owners<'a> {
         Some(format!("its ReplicaSet cannot create a new pod (“{why}”)"))
     }
 
+    /// Returns the quota that would refuse the replacement of a pod in a later drain. During a drain, the ReplicaSet reports that itself.
+    #[must_use]
+    pub fn full_quota(cluster: &Cluster, pod: &Pod) -> Option<String> {
+        let mut quotas =
+            cluster.intermediaries().admission.quotas.iter().filter(|it| it.namespace == pod.namespace);
+        let (quota, entry) = quotas.find_map(|quota| Some((&quota.name, quota.exceeded_by_twin(pod)?)))?;
+        let frees_room = |other: &Pod| other.moving.is_some() || (other.terminating() && !other.finished());
+        let is_lasting = !cluster.pods_in(&pod.namespace).any(|other| frees_room(other));
+        is_lasting
+            .then(|| format!("ResourceQuota {quota} has no room for a replacement beside the pod ({entry})"))
+    }
+
     /// Returns why a replacement does not start by itself.
     #[must_use]
     pub fn trouble(self, cluster: &Cluster) -> Option<String> {

@@ -121,7 +121,3 @@ pub fn extra_replica(deployment: &Workload) -> Message {
 }
 
 pub const TOO_MANY_TIED: &str = "more of its pods can run only on one node than the PDB can spare";
-
-pub fn quota_is_full(quota: &str, entry: &str) -> String {
-    format!("ResourceQuota {quota} has no room for a replacement beside the pod ({entry})")
-}

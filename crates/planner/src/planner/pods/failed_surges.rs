@@ -45,9 +45,12 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
         let setback =
             ctx.memory.attempts.setback(&(owners.deployment.uid.clone(), node.name.clone()), ctx.now);
         ctx.wake(setback.and_then(|setback| setback.retry_at).unwrap_or_default());
-        // A preflight has its own search for room.
         let mut lacks_room = || {
-            let fits = draft.is_preflight() || (!would_preempt(&judged.pod) && room.take(&judged.pod));
+            if draft.is_preflight() {
+                // It has its own search for room on nodes.
+                return Owners::full_quota(cluster, &judged.pod);
+            }
+            let fits = !would_preempt(&judged.pod) && room.take(&judged.pod);
             (!fits).then(|| messages::NO_ROOM_FOR_MOVE.to_owned())
         };
         let why = setback.as_ref().map(messages::setback);

@@ -34,7 +34,7 @@ use jiff::Timestamp;
 use super::deadline;
 use crate::api::{Loss, PodPolicy};
 use crate::cluster::{Node, Pod, PodKey, PodPhase};
-use crate::explain::Explainer;
+use crate::explain::{Explainer, Owners};
 use crate::memory::Attempts;
 use crate::planner::context::Context;
 use crate::planner::decision::helper::{HelpedWorkload, Helper, HelperMode};
@@ -122,15 +122,10 @@ pub fn preview<'a>(
     }
     let mut report = Report::default();
     let wanted = wanted::on(&scene, &nodes, &mut report);
-    // During a drain, the ReplicaSet reports a full quota by itself.
     let cluster = scene.cluster;
-    for pod in wanted.moves.iter().map(|it| it.pod).filter(|pod| pod.moving.is_none()) {
-        let mut quotas = cluster.intermediaries().admission.quotas.iter();
-        if let Some((quota, entry)) = quotas.find_map(|quota| Some((quota, quota.exceeded_by_twin(pod)?))) {
-            report
-                .of(cluster, pod)
-                .obstacle
-                .get_or_insert_with(|| messages::quota_is_full(&quota.name, entry));
+    for pod in wanted.moves.iter().map(|it| it.pod) {
+        if let Some(why) = Owners::full_quota(cluster, pod) {
+            report.of(cluster, pod).obstacle.get_or_insert(why);
         }
     }
     let drainer = PodPolicy::allowing(&Loss::BY_EVICTION);
