@@ -1,6 +1,6 @@
 //! The moves of pods that this process has begun. Each pod stores its own move, so these only bound the next attempts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
 
@@ -30,6 +30,8 @@ pub struct Attempts {
     /// The pods that this process may have handed over, or has adopted, by uid. Those have a place whose replacement was in trouble when
     /// they were last seen.
     own: BTreeMap<Text, Option<Place>>,
+    /// Those of them that this process hands back. The watch shows them as moving for a moment longer.
+    ending: BTreeSet<Text>,
 }
 
 #[derive(Debug, Clone)]
@@ -79,6 +81,7 @@ impl Attempts {
     /// Records that this process continues a move that another one has begun.
     pub fn adopt(&mut self, uid: &Text) {
         self.own.insert(uid.clone(), None);
+        self.ending.remove(uid);
     }
 
     /// Records that this patch has had no effect.
@@ -92,8 +95,8 @@ impl Attempts {
     }
 
     /// Records that this process hands a pod back, and so knows why.
-    pub fn ended(&mut self, uid: &str) {
-        self.own.get_mut(uid).into_iter().for_each(|trouble| *trouble = None);
+    pub fn ended(&mut self, uid: &Text) {
+        self.ending.insert(uid.clone());
     }
 
     /// Records why the move of a pod has failed. The next one waits. A hand-back that is repeated counts once.
@@ -174,6 +177,7 @@ impl Attempts {
             now < unseen.until && pod.is_some_and(|pod| pod.moving.is_none() && pod.is_active())
         });
         self.follow_own(cluster, now);
+        self.ending.retain(|uid| self.own.contains_key(uid));
         let awaited =
             std::cell::LazyCell::new(|| cluster.nodes().filter(|node| awaits_drain(cluster, node)).count());
         self.tried.retain(|(_, name), tried| {
@@ -204,7 +208,8 @@ impl Attempts {
                 (Some(pod), _) => drop(self.own.insert(uid, place_in_trouble(cluster, pod))),
                 (None, _) if self.unseen.contains_key(&uid) => drop(self.own.insert(uid, None)),
                 (None, Some(place))
-                    if cluster.pods_on(&place.1).any(|pod| pod.uid == uid && pod.is_active()) =>
+                    if !self.ending.contains(&uid)
+                        && cluster.pods_on(&place.1).any(|pod| pod.uid == uid && pod.is_active()) =>
                 {
                     self.failed(place, &uid, "its replacement did not start".to_owned(), now);
                 }

@@ -106,6 +106,11 @@ pub fn overlapping_budgets(cluster: &Cluster, budget: &Pdb) -> Option<Explanatio
 /// The budget requires all pods that it can have.
 pub fn budget_never_allows(case: &Case<'_, '_>) -> Option<Explanation> {
     let cluster = case.snapshot.cluster;
+    // The eviction of this very pod has just spent what a move had made possible.
+    let has_move = case.surge.as_ref().is_some_and(|(_, owners)| owners.is_ok());
+    if has_move && case.snapshot.memory.evictions.is_in_flight(&case.pod.uid) {
+        return None;
+    }
     let details = case.budget()?;
     let mut found = never_allows(cluster, details)?;
     // Nothing says that the budget is an operator's. But one runs the workload, or gives its pods the label that the budget selects.

@@ -52,7 +52,7 @@ impl Fate {
             }
             Self::CutOff => format!("The run evicts the pods of {workload} even if they have not finished."),
             Self::Moved => format!(
-                "The run moves the pods of {workload}: it starts each replacement first, and removes the old pod when the new one is Ready."
+                "The run moves the pods of {workload}: it starts each replacement first, and removes a Ready pod only when the new one is Ready."
             ),
             Self::LeftToOperator => {
                 format!("The run waits until an operator has moved the pods of {workload}.")

@@ -9,7 +9,7 @@ use crate::cluster::{
 };
 use crate::explain::{Clock, Explainer};
 use crate::planner::{
-    HelpedWorkload, Helper, HelperMode, MoveEnd, MoveStep, Namespaces, PodPatch, preview_moves,
+    Evict, HelpedWorkload, Helper, HelperMode, MoveEnd, MoveStep, Namespaces, PodPatch, preview_moves,
 };
 
 pub(super) fn nodes() -> World {
@@ -477,4 +477,39 @@ fn says_at_once_why_a_replacement_does_not_start() {
     let extra = world.cluster.moving_pods().next().unwrap();
     let wait = explainer.judge(extra, &PodPolicy::default()).wait.unwrap();
     assert!(wait.outlook == Outlook::MayClear && wait.message.whole().contains("exceeded quota"), "{wait:?}");
+}
+
+#[test]
+fn a_move_that_this_process_ends_beside_a_broken_pod_has_not_failed() {
+    let mut world = moving();
+    world.change_pod("queue-new-10", crash);
+    let (extra, now) = (Arc::clone(world.cluster.moving_pods().next().unwrap()), world.now);
+    let place = (world.cluster.deployment_of(&extra).unwrap().uid.clone(), "a".into());
+    world.memory.attempts.ended(&extra.uid);
+    // The watch shows the move once more, and then its end.
+    world.memory.attempts.expire(&world.cluster, now);
+    world.cluster.apply_pod(Pod { moving: None, ..Pod::clone(&extra) });
+    world.memory.attempts.expire(&world.cluster, now);
+    assert_eq!(world.memory.attempts.setback(&place, now), None);
+}
+
+#[test]
+fn a_moved_pod_is_not_called_blocked_while_its_eviction_is_on_its_way() {
+    let mut world = moving();
+    let extra = Arc::clone(world.cluster.moving_pods().next().unwrap());
+    let eviction = Evict {
+        pod: extra.key(),
+        uid: extra.uid.clone(),
+        node: "a".into(),
+        spends: Vec::new(),
+        signals_operator: false,
+        owner: None,
+        grace_period_seconds: None,
+        check_first: false,
+    };
+    world.memory.evictions.sent(eviction.in_flight());
+    let clock = Clock::new(world.now);
+    let explainer = Explainer::new(&world.cluster, &world.memory, &clock, &world.settings.thresholds);
+    let wait = explainer.judge(&extra, &crate::explain::policy_of_helper()).wait;
+    assert!(wait.as_ref().is_none_or(|wait| wait.outlook == Outlook::WillClear), "{wait:?}");
 }
