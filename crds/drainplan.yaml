@@ -3489,7 +3489,7 @@ spec:
               wouldBlock:
                 description: >-
                   Up to 100 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of
-                  shop/db".
+                  shop/db". A reason without a PDB also has an entry for each workload.
                 items:
                   type: string
                 type: array

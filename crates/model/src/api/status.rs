@@ -89,7 +89,7 @@ pub struct DrainPlanStatus {
     /// preflightOnly, has this field.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub impact: Vec<PlanWarning>,
-    /// Up to 100 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of shop/db".
+    /// Up to 100 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of shop/db". A reason without a PDB also has an entry for each workload.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub would_block: Vec<String>,
     /// Up to 10 nodes whose failed maintenance stops the plan.

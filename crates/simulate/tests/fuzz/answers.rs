@@ -209,7 +209,7 @@ fn answers(
     (moves, restarts): (bool, bool),
 ) -> Vec<(&'static str, bool)> {
     let (cluster, policy) = (explainer.cluster(), plan.spec.pod_policy());
-    let cause = if tenant.kind == Kind::EmptyDir { "LocalData".to_owned() } else { tenant.setup.key() };
+    let cause = tenant.setup.key();
     let mut causes = plan.status.iter().flat_map(|status| &status.would_block);
     let mut waits = pods_of(cluster, tenant).filter_map(|pod| explainer.judge_with_node(pod, &policy).wait);
     let mut answers = vec![

@@ -18,7 +18,9 @@ pub struct Foreseen {
     pub problems: Vec<Problem>,
     /// Why nodes would be blocked, the most frequent first. Those that are not explained have only their reason and objects.
     pub causes: Vec<Problem>,
-    /// How many causes have no name here.
+    /// The reasons without a PDB, each with one of the workloads that have it.
+    pub workloads: BTreeSet<(String, String)>,
+    /// How many causes and workloads have no name here.
     pub omitted: usize,
 }
 
@@ -33,8 +35,14 @@ impl Foreseen {
         let with_words = |cause: Problem| {
             explained.iter().find(|it| it.cause() == cause.cause()).cloned().unwrap_or(cause)
         };
-        let causes = status.would_block.iter().map(|entry| with_words(cause_of_entry(entry))).collect();
-        Self { problems, causes, omitted: 0 }
+        let workloads = status.would_block.iter().filter_map(|entry| workload_of_entry(entry)).collect();
+        let causes = status.would_block.iter().filter(|entry| workload_of_entry(entry).is_none());
+        Self {
+            problems,
+            causes: causes.map(|entry| with_words(cause_of_entry(entry))).collect(),
+            workloads,
+            omitted: 0,
+        }
     }
 
     /// Adds that nodes would be blocked. `explain` completes the words of the first cause with each reason, and then of the most frequent.
@@ -59,6 +67,13 @@ impl Foreseen {
             }
         }
         self.causes = causes;
+    }
+
+    /// Names the workloads behind the causes without a PDB, as far as the causes leave room.
+    pub fn add_workloads(&mut self, workloads: BTreeSet<(String, String)>) {
+        let room = MAX_CAUSES.saturating_sub(self.causes.len());
+        self.omitted += workloads.len().saturating_sub(room);
+        self.workloads = workloads.into_iter().take(room).collect();
     }
 
     /// Adds the impact of a plan. A shortened list gets the command for the whole one.
@@ -122,11 +137,13 @@ impl Foreseen {
 
     /// Returns `status.wouldBlock`.
     pub fn would_block(&self) -> Vec<String> {
-        self.causes
+        let causes =
+            self.causes.iter().map(|it| it.cause()).map(|(reason, objects)| messages::cause(reason, objects));
+        let workloads = self
+            .workloads
             .iter()
-            .map(|it| it.cause())
-            .map(|(reason, objects)| messages::cause(reason, objects))
-            .collect()
+            .map(|(reason, workload)| messages::cause(reason, std::slice::from_ref(workload)));
+        causes.chain(workloads).take(MAX_CAUSES).collect()
     }
 
     /// Returns only what is said about blocked nodes.
@@ -150,6 +167,7 @@ impl Foreseen {
         }
         let missing: Vec<Problem> = earlier.causes.iter().filter(|it| !has(self, it)).cloned().collect();
         self.causes.extend(missing);
+        self.workloads.extend(earlier.workloads.iter().cloned());
         self.causes.truncate(MAX_CAUSES);
     }
 }
@@ -159,4 +177,11 @@ fn cause_of_entry(entry: &str) -> Problem {
     let mut words = entry.split([' ', ',']);
     let reason = words.next().unwrap_or_default();
     Problem::error(reason, "").about(words.filter(|word| word.contains('/')).map(str::to_owned))
+}
+
+/// Reads an entry such as `LocalData of Deployment shop/cart`. A kind has no slash, and each PDB has one.
+fn workload_of_entry(entry: &str) -> Option<(String, String)> {
+    let (reason, workload) = entry.split_once(" of ")?;
+    let (kind, _) = workload.split_once(' ')?;
+    (!kind.contains('/')).then(|| (reason.to_owned(), workload.to_owned()))
 }

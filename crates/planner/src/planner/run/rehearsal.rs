@@ -181,7 +181,7 @@ fn is_rehearsed(trial: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
         || (is_wanted && !node.unschedulable && ctx.has_lasted(node.unready_since.unwrap_or(Timestamp::MIN)))
 }
 
-/// Returns what would keep a node from being drained, with one example for each cause. `before` are the causes of the last pass.
+/// Returns what would keep a node from being drained, with one example for each PDB, or else for each workload. `before` are the causes of the last pass.
 fn obstacles(
     trial: &PlanDraft<'_>,
     ctx: &Context<'_>,
@@ -206,7 +206,11 @@ fn obstacles(
         };
         has_held_pods = true;
         let obstacle = of_pod(trial, ctx, &judged.pod, &wait);
-        match found.iter_mut().find(|other| other.problem.cause() == obstacle.problem.cause()) {
+        let is_same = |other: &&mut Obstacle| {
+            other.problem.cause() == obstacle.problem.cause()
+                && (other.workload == obstacle.workload || !obstacle.problem.objects.is_empty())
+        };
+        match found.iter_mut().find(is_same) {
             Some(known) => known.refused.extend(obstacle.refused),
             None if may_be_of_drain && !is_old(&obstacle) => {}
             None => found.push(obstacle),
@@ -278,6 +282,9 @@ fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, 
             refused.add_rules_to(&mut cause.message, ctx.cluster, draft.name());
             messages::remedies::for_manager(draft.plan, cause);
         });
+        let of_workloads = obstacles().filter(|it| it.problem.objects.is_empty() && !it.workload.is_empty());
+        foreseen
+            .add_workloads(of_workloads.map(|it| (it.problem.reason.clone(), it.workload.clone())).collect());
         let movable: BTreeSet<&String> =
             obstacles().filter(|it| it.would_move).map(|it| &it.workload).collect();
         foreseen.problems.extend(messages::moves_would_help(&Vec::from_iter(movable)));
@@ -317,7 +324,7 @@ fn by_cause(blocked: &BTreeMap<Text, Box<[Obstacle]>>) -> Vec<Problem> {
             let (example, nodes) = causes.entry(obstacle.problem.cause()).or_insert((obstacle, Vec::new()));
             // The example must not depend on where its pod runs.
             *example = std::cmp::min_by_key(*example, obstacle, |it| &it.workload);
-            nodes.push(node);
+            nodes.extend((nodes.last() != Some(&node)).then_some(node));
         }
     }
     let mut causes = Vec::from_iter(causes.into_values());

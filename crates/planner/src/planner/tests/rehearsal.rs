@@ -6,7 +6,9 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::machines::*;
 use super::*;
+use crate::cluster::{Admission, Intermediaries, LocalKind, LocalVolume, Quota};
 use crate::planner::Announcement;
+use crate::planner::draft::foreseen::Foreseen;
 
 /// Returns three nodes whose agents work, and the plan of docs/guides/reboots.md with changes.
 pub(super) fn weekly(changes: &Value) -> World {
@@ -59,6 +61,39 @@ fn the_columns_and_conditions_name_each_budget_that_would_block() {
     assert_eq!(status.blocked_on.as_deref(), Some("shop/db +104"));
     assert_eq!((status.would_block.len(), status.problems.as_ref().unwrap().omitted), (100, 101));
     assert_eq!(failure(&weekly(&json!({}))), None);
+}
+
+#[test]
+fn a_reason_without_a_budget_names_each_of_its_workloads() {
+    let mut world = weekly(&json!({})).service("cache", &["a"], None).service("index", &["a"], None);
+    for name in ["cache-0", "index-0"] {
+        world
+            .set_pod(name, |pod| pod.local_volumes = [LocalVolume::named("tmp", LocalKind::EmptyDir)].into());
+    }
+    world.run(None);
+    let status = world.status("p");
+    let entries = ["LocalData", "LocalData of ReplicaSet shop/cache", "LocalData of ReplicaSet shop/index"];
+    assert_eq!(status.would_block, entries);
+    assert_eq!(Foreseen::as_written(status).would_block(), entries);
+    assert_eq!(status.problems().iter().find(|it| it.is_foreseen_cause()).unwrap().nodes, ["a"]);
+}
+
+#[test]
+fn a_quota_without_room_for_a_move_would_block() {
+    for (hard, would_block) in [(2, vec![]), (1, vec!["BudgetNeverAllows of shop/queue"])] {
+        let mut world = weekly(&json!({"pods": {"surge": "WhenBlocked"}})).deployment("queue", &["a"]);
+        let quota = json!({"metadata": {"namespace": "shop", "name": "cap"},
+            "spec": {"hard": {"pods": hard.to_string()}}, "status": {"used": {"pods": "1"}}});
+        let admission = Admission { quotas: Vec::from_iter(Quota::of(&quota)), ..Admission::default() };
+        world.cluster.set_intermediaries(Intermediaries { admission, ..Intermediaries::default() });
+        world.run(None);
+        assert_eq!(world.status("p").would_block, would_block);
+        assert!(
+            would_block.is_empty() || warning(&world).contains("ResourceQuota cap has no room"),
+            "{}",
+            warning(&world)
+        );
+    }
 }
 
 /// Returns the notes of the Events for tenants about a plan that takes all nodes in each window.
