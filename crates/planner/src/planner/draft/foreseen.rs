@@ -138,7 +138,7 @@ impl Foreseen {
     /// Returns `status.wouldBlock`.
     pub fn would_block(&self) -> Vec<String> {
         let causes =
-            self.causes.iter().map(|it| it.cause()).map(|(reason, objects)| messages::cause(reason, objects));
+            self.causes.iter().map(Problem::cause).map(|(reason, objects)| messages::cause(reason, objects));
         let workloads = self
             .workloads
             .iter()

@@ -1,5 +1,7 @@
 //! Whether a pod would keep its node from being drained in a later run. The rehearsal and the Events for tenants both ask here.
 
+use std::sync::Arc;
+
 use jiff::SignedDuration;
 
 use super::deletions;
@@ -71,9 +73,22 @@ fn at_minimum(trial: &PlanDraft<'_>, ctx: &Context<'_>, judged: &JudgedPod) -> O
     Some(if is_deleted { Prospect::Deleted } else { Prospect::Stays(wait) })
 }
 
-/// Returns the pods whose replacements find no room, once the gate "stranded pods" has held their node.
-pub fn stranded(pods: &EvictablePods) -> impl Iterator<Item = (&Pod, &Wait)> {
-    pods.held().filter(|(_, wait)| wait.reason == Reason::ReplacementPending)
+/// Returns the pods for whose replacements the gate "stranded pods" has found no room. Taken alone, such a pod would leave.
+pub fn stranded<'p>(
+    trial: &'p PlanDraft<'_>,
+    ctx: &'p Context<'_>,
+    pods: &'p EvictablePods,
+) -> Vec<(&'p Arc<Pod>, &'p Wait)> {
+    let lacks_room = |wait: Option<&Wait>| wait.is_some_and(|wait| wait.reason == Reason::ReplacementPending);
+    let is_marked = |judged: &&JudgedPod| {
+        lacks_room(judged.judgement.wait.as_ref())
+            && !lacks_room(ctx.explainer.judgement(&judged.pod, &trial.policy).wait.as_ref())
+    };
+    pods.pods
+        .iter()
+        .filter(is_marked)
+        .filter_map(|judged| Some((&judged.pod, judged.judgement.wait.as_ref()?)))
+        .collect()
 }
 
 /// Whether the pod of a Job will probably have ended after the wait, because it has not run for that long yet. Other owners, such as

@@ -113,12 +113,14 @@ impl Announcement {
         blocked_pods::hold(trial, ctx, node, &mut pods);
         let Some(mut pods) = pods else { return };
         // During a run, the room is in use by the pods of the nodes in progress.
-        let lacks_room =
-            self.time != RunTime::Now && blocked_pods::without_room(trial, ctx, node, &mut pods).is_some();
+        if self.time != RunTime::Now {
+            blocked_pods::without_room(trial, ctx, node, &mut pods);
+        }
+        let stranded = prospects::stranded(trial, ctx, &pods);
         let until_run = self.time.begins().map_or_default(|at| ctx.now.duration_until(at));
         for judged in pods.pods.iter().filter(|judged| !judged.pod.terminating() && !judged.pod.finished()) {
             let pod = &*judged.pod;
-            let stranded = prospects::stranded(&pods).find(|(other, _)| lacks_room && other.uid == pod.uid);
+            let stranded = stranded.iter().find(|(other, _)| other.uid == pod.uid);
             let fate = match (prospects::of(trial, ctx, judged, until_run), stranded) {
                 (Some(Prospect::Stays(wait)), _) => Some(blocks(&wait)),
                 (Some(Prospect::NeedsRepair(wait)), _) if self.is_foreseen(pod, &wait) => Some(blocks(&wait)),

@@ -88,7 +88,7 @@ fn add_simulated_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, foreseen: &mu
         ..messages::would_be_blocked(course.blocked.len(), draft.pending_count())
     };
     foreseen.add_failure(failure, course.causes.clone(), |cause| {
-        cause.message = messages::simulated_cause(cause)
+        cause.message = messages::simulated_cause(cause);
     });
 }
 
@@ -155,6 +155,10 @@ fn check_node(
     let before: Vec<&Problem> = before.iter().map(|it| &it.problem).chain(&known.inherited.causes).collect();
     let Some(node) = ctx.cluster.node(&name).filter(|node| is_rehearsed(trial, ctx, node)) else { return };
     let Some(mut checked) = preflight::check(trial, ctx, &name) else { return };
+    // The first hold ends a preflight, and must not hide the pods without room.
+    if let Some(pods) = checked.pods.as_mut().filter(|_| checked.hold.reason == NodeReason::Blocked) {
+        gates::blocked_pods::without_room(trial, ctx, node, pods);
+    }
     let mut found = obstacles(trial, ctx, &name, &checked, &before, wait);
     checked.impact.lost_work.retain(|workload| {
         let mut lasting = ctx
@@ -223,12 +227,20 @@ fn obstacles(
     let mut obstacle = of_hold(name, hold);
     if hold.reason != NodeReason::Blocked {
         found.extend(Some(obstacle).filter(|it| ctx.taken.holders.is_empty() || is_old(it)));
-    } else if !has_held_pods {
-        if let Some((pod, wait)) = checked.pods.iter().flat_map(prospects::stranded).next() {
+        return found;
+    }
+    let stranded = checked.pods.as_ref().map_or_default(|pods| prospects::stranded(trial, ctx, pods));
+    if !has_held_pods {
+        if let Some((pod, wait)) = stranded.first() {
             obstacle.problem.reason = wait.reason.to_string();
             obstacle.problem.objects = messages::budgets_of(wait.reason, &pod.namespace, &wait.budgets);
         }
         found.push(obstacle);
+    }
+    for obstacle in stranded.into_iter().map(|(pod, wait)| of_pod(trial, ctx, pod, wait)) {
+        if found.iter().all(|other| other.problem.cause() != obstacle.problem.cause()) {
+            found.push(obstacle);
+        }
     }
     found
 }
