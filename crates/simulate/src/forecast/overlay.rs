@@ -5,7 +5,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use crate::api::DrainPlan;
-use crate::cluster::{Cluster, Node, Pdb, Placement, Pod, PodPhase, Text, Workload, WorkloadKind};
+use crate::cluster::{Cluster, Node, Pdb, Placement, Pod, PodPhase, Surge, Text, Workload, WorkloadKind};
 use crate::scheduler::{Fit, Load, Moves, Scene};
 
 /// Changes the cluster as if the manifests were applied. They have the pods of their workloads. Returns what was changed.
@@ -91,13 +91,12 @@ pub fn lay_over(cluster: &mut Cluster, manifests: &Cluster, now: Timestamp) -> V
 }
 
 fn changed(known: &Workload, manifest: &Workload) -> Workload {
-    let Workload { replicas, min_ready_seconds, template_node, .. } = manifest.clone();
-    let scaled = Workload { replicas, ..known.clone() };
+    let Workload { replicas, min_ready_seconds, template_node, surge, ordinals, .. } = manifest.clone();
     if manifest.template_labels.iter().next().is_none() {
-        scaled
-    } else {
-        Workload { min_ready_seconds, template_node, ..scaled }
+        return Workload { replicas, ..known.clone() };
     }
+    let surge = Surge { max: surge.max, recreates: surge.recreates, ..known.surge };
+    Workload { replicas, min_ready_seconds, template_node, surge, ordinals, ..known.clone() }
 }
 
 /// Gives a pod the spec and the labels of another one. It keeps what admission may have added: its priority, tolerations, and sidecars with their needs.

@@ -1,6 +1,6 @@
 //! How long the pods of a workload take to start and to stop.
 
-use std::cell::RefCell;
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use foldhash::HashMap;
@@ -24,7 +24,7 @@ pub struct Learner<'a> {
     cluster: &'a Cluster,
     assumptions: &'a Assumptions,
     now: Timestamp,
-    workloads: RefCell<HashMap<Text, Learnt>>,
+    workloads: Mutex<HashMap<Text, Learnt>>,
 }
 
 /// What the present pods of a workload show.
@@ -37,7 +37,7 @@ struct Learnt {
 
 impl<'a> Learner<'a> {
     pub fn new(cluster: &'a Cluster, assumptions: &'a Assumptions, now: Timestamp) -> Self {
-        Self { cluster, assumptions, now, workloads: RefCell::default() }
+        Self { cluster, assumptions, now, workloads: Mutex::default() }
     }
 
     /// Returns how long pods like this one take.
@@ -78,23 +78,19 @@ impl<'a> Learner<'a> {
 
     fn learn(&self, pod: &Pod) -> Learnt {
         let cluster = self.cluster;
-        let start = |times: StartTimes| match self.assumptions.startup {
-            Some(given) if times.is_guess => {
-                let given = given.max(times.fastest);
-                StartTimes { fastest: given, usual: given, slowest: given, is_guess: false }
-            }
-            _ => times,
-        };
+        let start = |times: StartTimes| times.or_given(self.assumptions.startup);
         let Some(uid) = cluster.workload_of(pod).map(|owner| &owner.uid) else {
             return Learnt {
                 start: start(StartTimes::of(cluster, std::iter::empty())),
                 stops_slowly: self.stops_slowly(pod),
             };
         };
-        *self.workloads.borrow_mut().entry(uid.clone()).or_insert_with(|| Learnt {
-            start: start(StartTimes::of(cluster, cluster.pods_of(uid))),
-            stops_slowly: cluster.pods_of(uid).any(|pod| self.stops_slowly(pod)),
-        })
+        *self.workloads.lock().unwrap_or_else(PoisonError::into_inner).entry(uid.clone()).or_insert_with(
+            || Learnt {
+                start: start(StartTimes::of(cluster, cluster.pods_of(uid))),
+                stops_slowly: cluster.pods_of(uid).any(|pod| self.stops_slowly(pod)),
+            },
+        )
     }
 
     /// Whether the containers of a deleted pod have run for more than twice the usual time.

@@ -12,6 +12,7 @@ use crate::cluster::{Cluster, Pod, Startup};
 const LONGEST: u16 = 6 * 3600;
 /// Pods that are Ready in the same minute, and later than this, have probably been Ready before.
 const UNLIKELY: u16 = 3600;
+const PROBE_PERIOD: u16 = 10;
 /// How long a pod is expected to take if no pod of its workload was ever Ready.
 const DEFAULT: Duration = Duration::from_secs(20);
 /// How long a pod without a startup probe takes at most, if no pod shows its time.
@@ -25,6 +26,8 @@ pub struct StartTimes {
     pub slowest: Duration,
     /// The pods do not show one time, so `slowest` may be far too long.
     pub is_guess: bool,
+    /// The least that a pod needs, if each of these times may be that of a renewed Ready.
+    at_least: Option<Duration>,
 }
 
 #[derive(Clone, Copy)]
@@ -39,10 +42,18 @@ impl StartTimes {
     /// Learns from the pods of one workload.
     pub fn of<'p>(cluster: &Cluster, pods: impl Iterator<Item = &'p Arc<Pod>>) -> Self {
         let pods: Vec<&Arc<Pod>> = pods.collect();
-        let Self { fastest, usual, slowest, is_guess } = Self::by_statuses(cluster, &pods);
+        let Self { fastest, usual, slowest, is_guess, at_least } = Self::by_statuses(cluster, &pods);
         // No pod is Ready before its probes begin, whatever an earlier template has allowed.
         let delay = seconds(pods.iter().map(|pod| pod.startup_delay).min().unwrap_or(0));
-        Self { fastest: fastest.max(delay), usual: usual.max(delay), slowest: slowest.max(delay), is_guess }
+        let [fastest, usual, slowest] = [fastest, usual, slowest].map(|time| time.max(delay));
+        Self { fastest, usual, slowest, is_guess, at_least: at_least.map(|time| time.max(delay)) }
+    }
+
+    /// Takes the time that the user has given, unless the pods show theirs.
+    pub fn or_given(self, given: Option<Duration>) -> Self {
+        let Some((given, at_least)) = given.zip(self.at_least) else { return self };
+        let time = given.max(at_least);
+        Self { fastest: time, usual: time, slowest: time, is_guess: false, at_least: None }
     }
 
     fn by_statuses(cluster: &Cluster, pods: &[&Arc<Pod>]) -> Self {
@@ -80,14 +91,19 @@ impl StartTimes {
         // The latest start may show how long a pod takes with the data that it has today.
         let latest = shown.iter().max_by_key(|it| it.pod.created);
         let grown = latest.filter(|it| it.seconds <= it.pod.startup_limit);
-        let longer = grown.into_iter().chain(confirmed().next_back()).map(|it| it.seconds);
+        let longest = if agreeing.is_empty() { shown.last() } else { confirmed().next_back() };
+        let longer = grown.into_iter().chain(longest).map(|it| it.seconds);
         let slowest = plausible.last().copied().into_iter().chain(longer).fold(last, u16::max);
-        Self {
-            fastest: seconds(fastest).min(mean_around(usual, believed)),
-            usual: mean_around(usual, believed),
-            slowest: seconds(slowest),
-            is_guess: !agree(usual, slowest),
-        }
+        let (fastest, is_guess) =
+            (seconds(fastest).min(mean_around(usual, believed)), !agree(usual, slowest));
+        let is_one_event =
+            plausible.is_empty() && shown.array_windows().all(|[one, other]| are_ready_together(one, other));
+        let at_least = if is_one_event {
+            Some(Self::guess(&samples, shown, probe_limit).fastest)
+        } else {
+            is_guess.then_some(fastest)
+        };
+        Self { fastest, usual: mean_around(usual, believed), slowest: seconds(slowest), is_guess, at_least }
     }
 
     /// The containers and probes of the pods show only the least time.
@@ -99,7 +115,8 @@ impl StartTimes {
         let usual = least.clone().max().unwrap_or(DEFAULT);
         let limit = if probe_limit > 0 { seconds(probe_limit) } else { SLOWEST_GUESS };
         let slowest = shown.last().map_or(limit, |longest| limit.max(seconds(longest.seconds))).max(usual);
-        Self { fastest: least.min().unwrap_or_default(), usual, slowest, is_guess: true }
+        let fastest = least.min().unwrap_or_default();
+        Self { fastest, usual, slowest, is_guess: true, at_least: Some(fastest) }
     }
 }
 
@@ -107,9 +124,13 @@ fn seconds(seconds: u16) -> Duration {
     Duration::from_secs(seconds.into())
 }
 
+fn are_ready_together(one: &Sample<'_>, other: &Sample<'_>) -> bool {
+    one.pod.running.ready_since.abs_diff(other.pod.running.ready_since) <= 60
+}
+
 /// Whether two times differ by at most a quarter, and the period of a usual probe.
 fn agree(one: u16, other: u16) -> bool {
-    one.abs_diff(other) <= one.min(other) / 4 + 10
+    one.abs_diff(other) <= one.min(other) / 4 + PROBE_PERIOD
 }
 
 /// Whether a pod on another node agrees. The samples are sorted.
@@ -117,10 +138,12 @@ fn is_confirmed(sample: &Sample<'_>, all: &[Sample<'_>]) -> bool {
     let first =
         all.partition_point(|other| other.seconds < sample.seconds && !agree(other.seconds, sample.seconds));
     let mut near = all.iter().skip(first).take_while(|other| agree(other.seconds, sample.seconds));
-    // Pods that have lost and regained Ready together, as with their database, agree too.
+    // Pods that have lost and regained Ready together, as with their database, agree too. They are closer at the end than at the start.
     let is_common_event = |other: &Sample<'_>| {
-        sample.seconds > UNLIKELY
-            && other.pod.running.ready_since.abs_diff(sample.pod.running.ready_since) <= 60
+        let apart = other.pod.running.ready_since.abs_diff(sample.pod.running.ready_since);
+        let have_met =
+            u32::from(other.seconds.abs_diff(sample.seconds)) > apart.saturating_add(PROBE_PERIOD.into());
+        are_ready_together(sample, other) && (sample.seconds > UNLIKELY || have_met)
     };
     near.any(|other| other.pod.node != sample.pod.node && !is_common_event(other))
 }

@@ -282,6 +282,21 @@ pub fn objects(file: &str, text: &str) -> anyhow::Result<Vec<Manifest>> {
     Ok(objects)
 }
 
+/// Gives a manifest without `replicas` those of its workload, which an apply leaves alone.
+fn with_replicas(cluster: &Cluster, manifest: &Manifest) -> Manifest {
+    let mut manifest = manifest.clone();
+    let (namespace, kind, name) = manifests::name(&manifest.object);
+    let known = cluster
+        .workloads()
+        .find(|it| *it.name == name && *it.namespace == namespace && it.kind.name() == kind);
+    if let Some(known) = known
+        && manifest.object.pointer("/spec/replicas").is_none_or(serde_json::Value::is_null)
+    {
+        json_patch::merge(&mut manifest.object, &serde_json::json!({"spec": {"replicas": known.replicas}}));
+    }
+    manifest
+}
+
 /// Changes the cluster as a file of `--with` says.
 fn lay_file_over(
     cluster: &mut Cluster,
@@ -290,7 +305,8 @@ fn lay_file_over(
     now: Timestamp,
 ) -> anyhow::Result<()> {
     let mut notes = Notes::default();
-    let manifests = manifests::cluster(&Vec::from_iter(objects), &mut notes);
+    let completed: Vec<Manifest> = objects.iter().map(|manifest| with_replicas(cluster, manifest)).collect();
+    let manifests = manifests::cluster(&Vec::from_iter(&completed), &mut notes);
     for warning in source::skipped(&notes) {
         warn(&warning);
     }
