@@ -1,7 +1,6 @@
 //! Runs the simulations of a forecast on several cores.
 
 use std::num::NonZero;
-use std::panic::resume_unwind;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
@@ -17,13 +16,19 @@ const STACK_BYTES: usize = 8 << 20;
 /// Threads, and what to do with their progress.
 pub struct Threads<F> {
     count: usize,
+    /// How many more threads may start. Work that runs further jobs takes only those that are left.
+    spare: AtomicUsize,
     report: F,
 }
 
 impl<F> Threads<F> {
     /// Takes the cores of this machine, or fewer for a cluster with very many pods.
     pub fn for_pods(pods: usize, report: F) -> Self {
-        Self { count: count(thread::available_parallelism().map_or(1, NonZero::get), pods), report }
+        Self::new(count(thread::available_parallelism().map_or(1, NonZero::get), pods), report)
+    }
+
+    fn new(count: usize, report: F) -> Self {
+        Self { count, spare: AtomicUsize::new(count - 1), report }
     }
 }
 
@@ -36,25 +41,27 @@ impl<F: Fn(Progress) + Sync> Workers for Threads<F> {
         self.count
     }
 
-    fn map<T: Sync, R: Send>(&self, items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
+    fn run(&self, jobs: usize, work: &(dyn Fn(usize) + Sync)) {
         let next = AtomicUsize::new(0);
-        let take_one = || {
-            let index = next.fetch_add(1, Ordering::Relaxed);
-            Some((index, work(items.get(index)?)))
+        let take_all = || {
+            std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed))
+                .take_while(|job| *job < jobs)
+                .for_each(work)
         };
-        let take_all = || std::iter::from_fn(take_one).collect::<Vec<_>>();
-        let mut results = thread::scope(|scope| {
-            // This thread works too, so a thread that cannot be started only costs time.
-            let start = |_| thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, take_all).ok();
-            let others: Vec<_> = (1..self.count.min(items.len())).filter_map(start).collect();
-            let mut results = take_all();
-            for other in others {
-                results.extend(other.join().unwrap_or_else(|panic| resume_unwind(panic)));
+        let help = || {
+            take_all();
+            self.spare.fetch_add(1, Ordering::Relaxed);
+        };
+        let has_spare = || {
+            self.spare.try_update(Ordering::Relaxed, Ordering::Relaxed, |spare| spare.checked_sub(1)).is_ok()
+        };
+        thread::scope(|scope| {
+            for _ in (1..jobs).take_while(|_| has_spare()) {
+                // This thread works too, so a thread that cannot be started only costs time.
+                _ = thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, help);
             }
-            results
+            take_all();
         });
-        results.sort_by_key(|(index, _)| *index);
-        results.into_iter().map(|(_, result)| result).collect()
     }
 
     fn report(&self, progress: Progress) {
@@ -71,7 +78,7 @@ mod tests {
 
     #[test]
     fn works_on_all_threads_at_once_and_keeps_the_order() {
-        let threads = Threads { count: 3, report: drop::<Progress> };
+        let threads: &dyn Workers = &Threads::new(3, drop::<Progress>);
         let together = Barrier::new(3);
         let results = threads.map(&[1, 2, 3, 4, 5, 6], |number| {
             together.wait();

@@ -36,7 +36,7 @@ pub use cache::Cache;
 pub use cordon::report::CordonedNode;
 pub use decide::decide;
 pub use decision::event::{PlanEvent, Severity, Subject};
-pub use decision::helper::{HelpedRestart, HelpedWorkload, Helper, HelperMode, Namespaces};
+pub use decision::helper::{Focus, HelpedRestart, HelpedWorkload, Helper, HelperMode, Namespaces};
 pub use decision::input::{Plans, Settings, UnreadablePlan};
 pub use decision::output::{Decision, Decisions, Waits};
 pub use decision::pod_deletion::PodDeletion;
@@ -52,7 +52,10 @@ pub use messages::pod_message;
 pub use messages::remedies;
 pub use messages::{NO_DELETION_IN_SERVICE, cause_of_end, extra_replica};
 pub(crate) use messages::{budget_blocks, led_by};
-pub use moves::surge::{Moves, decide as decide_moves, preview as preview_moves};
+pub use moves::surge::{
+    KarpenterHold, Moves, decide as decide_moves, decide_within as decide_moves_within, karpenter_holds,
+    preview as preview_moves,
+};
 pub use needs::claimant::Claimant;
 pub use needs::selection::{selects, shows};
 pub use pods::impact::problems as impact_as_problems;

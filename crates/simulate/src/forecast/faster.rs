@@ -7,8 +7,8 @@ use jiff::Timestamp;
 
 use super::course::Course;
 use super::question::Question;
+use super::report::{BudgetForecast, FasterBy};
 use super::trials::{Trial, Trials};
-use super::workers::Workers;
 use crate::api::{Command, NodePhase};
 use crate::budget;
 use crate::cluster::{Amount, BudgetKey, Cluster, Pdb, Pod};
@@ -16,52 +16,48 @@ use crate::cluster::{Amount, BudgetKey, Cluster, Pdb, Pod};
 /// How many budgets are tried.
 const MAX_TRIED: usize = 3;
 
-/// A budget that pods waited on.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Cost {
-    pub budget: BudgetKey,
-    /// The seconds in which at least one node waited on it.
-    pub seconds: i64,
-    /// The change that lets one more pod go at a time, and the seconds that it saves.
-    pub faster_by: Option<(String, i64)>,
-}
-
 /// Returns the trials that [`changes`] needs.
 pub fn trials(question: &Question, course: &Course) -> Vec<Trial> {
     if course.ended_at.is_none() {
         return Vec::new();
     }
     let tried = costs(course).into_iter().take(MAX_TRIED);
-    tried.filter_map(|cost| Some(looser(question, &cost.budget)?.1)).collect()
+    tried.filter_map(|cost| Some(looser(question, &cost)?.1)).collect()
 }
 
 /// Returns the budgets that pods waited on, those that cost the most time first, and what would save time.
-pub fn changes(question: &Question, course: &Course, trials: &mut Trials<'_, impl Workers>) -> Vec<Cost> {
+pub fn changes(question: &Question, course: &Course, trials: &mut Trials<'_>) -> Vec<BudgetForecast> {
     let mut costs = costs(course);
     let Some(end) = course.ended_at else { return costs };
     for cost in costs.iter_mut().take(MAX_TRIED) {
-        cost.faster_by = looser(question, &cost.budget).and_then(|(change, trial)| {
+        let faster = looser(question, cost).and_then(|(change, trial)| {
             let saved = end.duration_since(trials.get(&trial)?.ended_at?).as_secs();
-            (saved > 0).then_some((change, saved))
+            (saved > 0).then_some(FasterBy { change, seconds: saved })
         });
+        cost.faster_by.extend(faster);
     }
     costs
 }
 
 /// Returns the budgets that pods waited on, those that cost the most time first.
-pub fn costs(course: &Course) -> Vec<Cost> {
-    let mut waits: BTreeMap<BudgetKey, Vec<(Timestamp, Timestamp)>> = BTreeMap::new();
+pub fn costs(course: &Course) -> Vec<BudgetForecast> {
+    let mut waits: BTreeMap<(String, String), Vec<(Timestamp, Timestamp)>> = BTreeMap::new();
     // What blocks a node is said with the node.
     let drained = course.nodes.values().filter(|node| node.phase == Some(NodePhase::Done));
     for wait in drained.flat_map(|node| &node.waits) {
-        if let (Some((namespace, name)), Some(until)) = (&wait.cause.budget, wait.until) {
-            let key = BudgetKey { namespace: namespace.as_str().into(), name: name.as_str().into() };
-            waits.entry(key).or_default().push((wait.from, until));
+        if let (Some(budget), Some(until)) = (&wait.cause.budget, wait.until) {
+            waits.entry(budget.clone()).or_default().push((wait.from, until));
         }
     }
-    let cost = |(budget, times)| Cost { budget, seconds: seconds_of(times), faster_by: None };
-    let mut costs: Vec<Cost> = waits.into_iter().map(cost).filter(|cost| cost.seconds > 0).collect();
-    costs.sort_by_key(|cost| (std::cmp::Reverse(cost.seconds), cost.budget.clone()));
+    let cost = |((namespace, name), times)| BudgetForecast {
+        namespace,
+        name,
+        seconds: seconds_of(times),
+        faster_by: Vec::new(),
+    };
+    let mut costs: Vec<BudgetForecast> =
+        waits.into_iter().map(cost).filter(|cost| cost.seconds > 0).collect();
+    costs.sort_by_key(|cost| std::cmp::Reverse(cost.seconds));
     costs
 }
 
@@ -78,11 +74,10 @@ fn seconds_of(mut times: Vec<(Timestamp, Timestamp)>) -> i64 {
 }
 
 /// Returns the field that gives a budget room for one more eviction, and its trial. The budget still keeps one pod.
-fn looser(question: &Question, budget: &BudgetKey) -> Option<(String, Trial)> {
-    let budget = question
-        .cluster
-        .budget(budget)
-        .filter(|budget| !budget::seems_operated(&question.cluster, budget))?;
+fn looser(question: &Question, cost: &BudgetForecast) -> Option<(String, Trial)> {
+    let key = BudgetKey { namespace: cost.namespace.as_str().into(), name: cost.name.as_str().into() };
+    let budget =
+        question.cluster.budget(&key).filter(|budget| !budget::seems_operated(&question.cluster, budget))?;
     let unavailable = Unavailable::of(&question.cluster, budget, question.now)?;
     let (change, changed) = (unavailable.allowed < unavailable.most)
         .then(|| unavailable.allow(budget, unavailable.allowed + 1))?;

@@ -1,7 +1,9 @@
 //! A report as Markdown or HTML. Each text stays text, because names and messages come from the cluster.
 
-use super::page::escape;
 use crate::api::visible_line;
+
+/// The style sheet of the page.
+pub const STYLE: &str = include_str!("page.css");
 
 /// A part of a report.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -27,14 +29,12 @@ pub fn html(blocks: &[Block]) -> String {
     let block = |block: &Block| match block {
         Block::Title(text) => tag("h1", text),
         Block::Heading(text) => tag("h2", text),
-        Block::Note(text) => format!("<p class=\"note\">{}</p>", escape(text)),
-        Block::Table(header, rows) => {
-            let row = |cells: String| format!("<tr>{cells}</tr>\n");
-            let header = row(header.iter().map(|cell| tag("th", cell)).collect());
-            let rows: String =
-                rows.iter().map(|cells| row(cells.iter().map(|cell| tag("td", cell)).collect())).collect();
-            format!("<table class=\"pools\">\n{header}{rows}</table>")
-        }
+        Block::Note(text) => paragraph("note", text),
+        Block::Table(header, rows) => table(
+            "pools",
+            header,
+            &Vec::from_iter(rows.iter().map(|row| row.iter().map(|cell| escape(cell)).collect())),
+        ),
         Block::Problem { is_error, lead, text, steps } => {
             let step = |Step { text, command }: &Step| {
                 format!(
@@ -52,7 +52,40 @@ pub fn html(blocks: &[Block]) -> String {
             )
         }
     };
-    blocks.iter().map(|it| block(it) + "\n").collect()
+    blocks.iter().map(|it| block(it).trim_end().to_owned() + "\n").collect()
+}
+
+/// Returns a page with this content.
+#[must_use]
+pub fn page_with(title: &str, body: &str) -> String {
+    format!(
+        "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width\">\n\
+         <title>{}: forecast</title>\n<style>\n{STYLE}</style>\n<main>\n{body}</main>\n</html>\n",
+        escape(title),
+    )
+}
+
+pub(super) fn paragraph(class: &str, text: &str) -> String {
+    format!("<p{}>{}</p>\n", of_class(class), escape(text))
+}
+
+/// Returns a table whose cells are HTML already.
+pub(super) fn table(class: &str, header: &[&str], rows: &[Vec<String>]) -> String {
+    let rows = rows.iter().map(|cells| format!("<tr><td>{}</td></tr>\n", cells.join("</td><td>")));
+    format!(
+        "<table{}>\n<tr><th>{}</th></tr>\n{}</table>\n",
+        of_class(class),
+        header.join("</th><th>"),
+        String::from_iter(rows)
+    )
+}
+
+fn of_class(class: &str) -> String {
+    if class.is_empty() { String::new() } else { format!(" class=\"{class}\"") }
+}
+
+pub(super) fn escape(text: &str) -> String {
+    visible_line(text).replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 /// Returns a document in the Markdown of GitHub and GitLab.

@@ -48,10 +48,7 @@ impl Fewest {
         let (mut present, mut is_autoscaled) = (0, false);
         // How many pods each workload has under the budget, and how many it keeps.
         let mut workloads: BTreeMap<Option<&Text>, (i32, i32)> = BTreeMap::new();
-        for pod in cluster
-            .pods_selected_by(cluster.budget(&budget.key())?)
-            .filter(|pod| !pod.finished() && !pod.terminating())
-        {
+        for pod in cluster.pods_selected_by(budget).filter(|pod| !pod.finished() && !pod.terminating()) {
             present += 1;
             if pod.restart_policy == RestartPolicy::Always {
                 let owner = cluster.workload_of(pod).map(|owner| &owner.uid);

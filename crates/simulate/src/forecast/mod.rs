@@ -62,8 +62,9 @@ pub use course::Watch;
 pub use faster::{Unavailable, patch};
 pub use gaps::NotChecked;
 pub use limits::Limit;
+pub use markup::{STYLE, page_with};
 pub use overlay::{lay_over, new_plan};
-pub use page::{STYLE, body, page, page_with};
+pub use page::{body, page};
 pub use question::{Assumptions, Question};
 pub use report::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait, span};
 pub use unread::describe_absent;
@@ -95,7 +96,7 @@ pub fn forecast(question: &Question) -> Result<Forecast, NoForecast> {
 /// Answers like [`forecast`], with any number of workers. `first` gets the answer before it has budgets and advice.
 pub fn forecast_on(
     question: &Question,
-    workers: &impl Workers,
+    workers: &dyn Workers,
     first: impl FnOnce(&Forecast),
 ) -> Result<Forecast, NoForecast> {
     let plan = find(question)?;
@@ -109,7 +110,7 @@ pub fn forecast_on(
     for trial in pace::trials(question, plan, &course) {
         trials.get(&trial);
     }
-    let budgets = faster::changes(question, &course, &mut trials).into_iter().map(report::budget).collect();
+    let budgets = faster::changes(question, &course, &mut trials);
     let pace::Advice { faster_by, enough_nodes, cordon_limit } =
         pace::advice(question, plan, &course, &mut trials);
     Ok(Forecast {
@@ -138,7 +139,7 @@ fn judged(
     plan: &DrainPlan,
     course: Course,
     slowest: Option<Simulated>,
-    costs: Vec<faster::Cost>,
+    costs: Vec<BudgetForecast>,
 ) -> Forecast {
     let mut answer = report::report(plan, question, course, costs);
     if answer.ends_at.is_some() {
@@ -195,7 +196,7 @@ fn at_minimum(question: &Question, plan: &DrainPlan, answer: &Forecast) -> Vec<P
 type Simulated = Result<Course, Limit>;
 
 /// Simulates the plan as expected, and in the worst case. The second simulation is given up if the first one has no end.
-fn range(question: &Question, plan: &DrainPlan, workers: &impl Workers) -> (Simulated, Option<Simulated>) {
+fn range(question: &Question, plan: &DrainPlan, workers: &dyn Workers) -> (Simulated, Option<Simulated>) {
     let is_needed = AtomicBool::new(true);
     let mut courses = workers.map(&[false, true], |is_slowest| {
         if *is_slowest {
@@ -220,7 +221,7 @@ fn range(question: &Question, plan: &DrainPlan, workers: &impl Workers) -> (Simu
 }
 
 /// Simulates the plan, and reports how many of its nodes have ended.
-fn expected(question: &Question, plan: &DrainPlan, workers: &impl Workers) -> Simulated {
+fn expected(question: &Question, plan: &DrainPlan, workers: &dyn Workers) -> Simulated {
     course::run_watched(question, plan, &mut |_, trace| {
         for event in trace {
             if let TraceEvent::StatusWritten { plan, .. } = event

@@ -6,7 +6,6 @@ use super::course::{Course, maintenance};
 use super::question::Question;
 use super::report::FasterBy;
 use super::trials::{Summary, Trial, Trials};
-use super::workers::Workers;
 use crate::api::{DrainPlan, NodePhase};
 use crate::cluster::{Cluster, System};
 use crate::planner::{CordonedNode, selects};
@@ -40,12 +39,7 @@ pub fn trials(question: &Question, plan: &DrainPlan, course: &Course) -> Vec<Tri
 }
 
 /// Tries the fastest order, and then more nodes at once. A change counts only if no node and no pod is worse off.
-pub fn advice(
-    question: &Question,
-    plan: &DrainPlan,
-    course: &Course,
-    trials: &mut Trials<'_, impl Workers>,
-) -> Advice {
+pub fn advice(question: &Question, plan: &DrainPlan, course: &Course, trials: &mut Trials<'_>) -> Advice {
     let mut advice = Advice::default();
     let total = course.nodes.len();
     if total <= 1 {

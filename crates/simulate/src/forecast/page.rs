@@ -5,11 +5,10 @@ use std::fmt::Write as _;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::markup::{escape, page_with, paragraph, table};
 use super::{Forecast, NodeForecast, span};
-use crate::api::{after, visible_line};
+use crate::api::after;
 
-/// The style sheet of the page.
-pub const STYLE: &str = include_str!("page.css");
 /// The timeline is so many units long.
 const LENGTH: i64 = 10_000;
 /// How many colours there are for what nodes wait on. Each has a letter, too.
@@ -21,16 +20,6 @@ const SHORTEST_IDLE: i64 = 5;
 #[must_use]
 pub fn page(forecast: &Forecast) -> String {
     page_with(&forecast.plan, &body(forecast))
-}
-
-/// Returns a page with this content.
-#[must_use]
-pub fn page_with(title: &str, body: &str) -> String {
-    format!(
-        "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width\">\n\
-         <title>{}: forecast</title>\n<style>\n{STYLE}</style>\n<main>\n{body}</main>\n</html>\n",
-        escape(title),
-    )
 }
 
 /// Returns the content of the page, for pages that have a style already.
@@ -51,26 +40,24 @@ pub fn body(forecast: &Forecast) -> String {
     html += &rules_to_paste(forecast);
     html += &budgets(forecast, &causes);
     if let Some(advice) = forecast.describe_pace() {
-        let _ = writeln!(html, "<h2>The pace of the plan</h2>\n<p>{}</p>", escape(&advice));
+        html += "<h2>The pace of the plan</h2>\n";
+        html += &paragraph("", &advice);
     }
     html += &no_room(forecast);
-    for gap in &forecast.not_checked {
-        let _ = writeln!(html, "<p>Note: {}.</p>", escape(&gap.message));
-    }
-    let _ = writeln!(
-        html,
-        "<p class=\"note\">Simulated at {} on a copy of the cluster. {}</p>",
+    html.extend(forecast.not_checked.iter().map(|gap| paragraph("", &format!("Note: {}.", gap.message))));
+    let origin = format!(
+        "Simulated at {} on a copy of the cluster. {}",
         time(forecast.now),
-        escape(&forecast.assumed.describe())
+        forecast.assumed.describe()
     );
-    html
+    html + &paragraph("note", &origin)
 }
 
 fn answer(forecast: &Forecast) -> String {
     let (Some(start), Some(end), Some(seconds)) = (forecast.starts_at, forecast.ends_at, forecast.seconds)
     else {
         let why = forecast.message.as_deref().unwrap_or("no drain can begin");
-        return format!("<p class=\"answer bad\">The plan will not end: {}</p>\n", escape(why));
+        return paragraph("answer bad", &format!("The plan will not end: {why}"));
     };
     let mut html = format!(
         "<p class=\"answer\">Ends at <strong>{}</strong>, {} after its start at {}.</p>\n",
@@ -78,44 +65,26 @@ fn answer(forecast: &Forecast) -> String {
         span(seconds),
         time(start)
     );
-    let window = match (forecast.fits_window, forecast.window_closes_at.map(time)) {
-        (Some(true), Some(closes)) => format!("<p>It fits its window, which closes at {closes}.</p>\n"),
-        (Some(false), Some(closes)) => {
-            format!("<p class=\"bad\">It does not fit its window, which closes at {closes}.</p>\n")
+    let bad = |text: String| paragraph("bad", &text);
+    html.extend(forecast.fits_window.zip(forecast.window_closes_at.map(time)).map(|(fits, closes)| {
+        if fits {
+            paragraph("", &format!("It fits its window, which closes at {closes}."))
+        } else {
+            bad(format!("It does not fit its window, which closes at {closes}."))
         }
-        _ => String::new(),
-    };
-    html += &window;
-    let blocked = forecast.blocked_nodes();
-    if blocked > 0 {
-        let _ = writeln!(
-            html,
-            "<p class=\"bad\">{blocked} of {} nodes will not be drained.</p>",
-            forecast.nodes.len()
-        );
-    }
-    if let Some(deletions) = forecast.describe_deletions() {
-        let _ = writeln!(html, "<p class=\"bad\">Warning: {}.</p>", escape(&deletions));
-    }
-    if let Some(why) = forecast.worst_failure() {
-        let _ = writeln!(html, "<p class=\"bad\">The plan may fail. In the worst case: {}.</p>", escape(why));
-    }
-    for unread in &forecast.unread {
-        let _ = writeln!(
-            html,
-            "<p class=\"bad\">The result is unknown. {}.</p>",
-            escape(&unread.message.to_string())
-        );
-    }
-    if let Some(slowest) = forecast.describe_slowest() {
-        let _ = writeln!(html, "<p>{}</p>", escape(&slowest));
-    }
-    for warning in &forecast.warnings {
-        let _ = writeln!(html, "<p class=\"bad\">Warning: {}.</p>", escape(&warning.message));
-    }
-    for impact in &forecast.impact {
-        let _ = writeln!(html, "<p>Impact: {}.</p>", escape(&impact.message));
-    }
+    }));
+    let (blocked, all) = (forecast.blocked_nodes(), forecast.nodes.len());
+    html.extend((blocked > 0).then(|| bad(format!("{blocked} of {all} nodes will not be drained."))));
+    html.extend(forecast.describe_deletions().map(|deletions| bad(format!("Warning: {deletions}."))));
+    html.extend(
+        forecast.worst_failure().map(|why| bad(format!("The plan may fail. In the worst case: {why}."))),
+    );
+    html.extend(
+        forecast.unread.iter().map(|unread| bad(format!("The result is unknown. {}.", unread.message))),
+    );
+    html.extend(forecast.describe_slowest().map(|slowest| paragraph("", &slowest)));
+    html.extend(forecast.warnings.iter().map(|warning| bad(format!("Warning: {}.", warning.message))));
+    html.extend(forecast.impact.iter().map(|impact| paragraph("", &format!("Impact: {}.", impact.message))));
     html
 }
 
@@ -223,19 +192,14 @@ fn sums(node: &NodeForecast, causes: &BTreeMap<String, usize>) -> String {
 }
 
 fn blocked(forecast: &Forecast) -> String {
-    let mut rows = forecast.nodes.iter().filter(|node| node.blocked).peekable();
-    if rows.peek().is_none() {
-        return String::new();
-    }
     let row = |node: &NodeForecast| {
-        let why = node.message.as_deref().or(node.reason.as_deref()).unwrap_or_default();
-        format!("<tr><td>{}</td><td>{}</td></tr>\n", escape(&node.name), escape(why))
+        vec![
+            escape(&node.name),
+            escape(node.message.as_deref().or(node.reason.as_deref()).unwrap_or_default()),
+        ]
     };
-    table(
-        "Nodes that will not be drained",
-        &["Node", "Why, and what to change"],
-        &rows.map(row).collect::<String>(),
-    )
+    let rows: Vec<_> = forecast.nodes.iter().filter(|node| node.blocked).map(row).collect();
+    section("Nodes that will not be drained", &["Node", "Why, and what to change"], &rows)
 }
 
 /// Returns the losses that the plan does not allow, each with the rules that would allow it.
@@ -257,55 +221,37 @@ fn rules_to_paste(forecast: &Forecast) -> String {
 }
 
 fn budgets(forecast: &Forecast, causes: &BTreeMap<String, usize>) -> String {
-    let mut rows: Vec<String> = Vec::new();
+    let mut rows = Vec::new();
     for budget in &forecast.budgets {
         let name = format!("{}/{}", budget.namespace, budget.name);
         let faster = budget.faster_by.first().map_or_else(
             || "–".to_owned(),
             |faster| format!("{} with <code>{}</code>", span(faster.seconds), escape(&faster.change)),
         );
-        rows.push(format!(
-            "<tr><td>{} {}</td><td>{}</td><td>{faster}</td></tr>\n",
-            key(causes.get(&name).copied().unwrap_or_default()),
-            escape(&name),
-            span(budget.seconds)
-        ));
+        let key = key(causes.get(&name).copied().unwrap_or_default());
+        rows.push(vec![format!("{key} {}", escape(&name)), span(budget.seconds), faster]);
     }
-    let budgets = |cause: &&String| !cause.contains('/');
-    let mut others: Vec<(&usize, &String)> =
-        causes.iter().filter(|(cause, _)| budgets(cause)).map(|(cause, number)| (number, cause)).collect();
-    others.sort();
-    rows.extend(others.into_iter().map(|(number, cause)| {
-        format!("<tr><td>{} {}</td><td></td><td></td></tr>\n", key(*number), escape(cause))
+    let reasons: BTreeMap<_, _> = causes
+        .iter()
+        .filter(|(cause, _)| !cause.contains('/'))
+        .map(|(cause, number)| (*number, cause))
+        .collect();
+    rows.extend(reasons.into_iter().map(|(number, cause)| {
+        vec![format!("{} {}", key(number), escape(cause)), String::new(), String::new()]
     }));
-    if rows.is_empty() {
-        return String::new();
-    }
-    table(
-        "What nodes wait for",
-        &["Budget or reason", "Nodes wait", "The plan ends earlier by"],
-        &rows.concat(),
-    )
+    section("What nodes wait for", &["Budget or reason", "Nodes wait", "The plan ends earlier by"], &rows)
 }
 
 fn no_room(forecast: &Forecast) -> String {
-    if forecast.no_room_for.is_empty() {
-        return String::new();
-    }
-    let rows = forecast.no_room_for.iter().map(|pods| {
-        format!(
-            "<tr><td>{}/{}</td><td>{}</td><td>{}</td></tr>\n",
-            escape(&pods.namespace),
-            escape(&pods.owner),
-            pods.pods,
-            pods.how_long()
-        )
+    let rows = forecast.no_room_for.iter().map(|it| {
+        vec![escape(&format!("{}/{}", it.namespace, it.owner)), it.pods.to_string(), it.how_long()]
     });
-    table("Pods that find no room", &["Workload", "Pods", "How long"], &rows.collect::<String>())
+    section("Pods that find no room", &["Workload", "Pods", "How long"], &Vec::from_iter(rows))
 }
 
-fn table(title: &str, header: &[&str], rows: &str) -> String {
-    format!("<h2>{title}</h2>\n<table>\n<tr><th>{}</th></tr>\n{rows}</table>\n", header.join("</th><th>"))
+/// Returns a table below its heading; nothing without rows.
+fn section(title: &str, header: &[&str], rows: &[Vec<String>]) -> String {
+    if rows.is_empty() { String::new() } else { format!("<h2>{title}</h2>\n{}", table("", header, rows)) }
 }
 
 /// Returns the letter of a cause on its colour. After Z come AA and AB.
@@ -318,8 +264,4 @@ fn key(number: usize) -> String {
 
 fn time(at: Timestamp) -> String {
     at.strftime("%a %-d %b %H:%M UTC").to_string()
-}
-
-pub(super) fn escape(text: &str) -> String {
-    visible_line(text).replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

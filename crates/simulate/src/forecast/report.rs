@@ -5,7 +5,6 @@ use kube::ResourceExt;
 use serde::Serialize;
 
 use super::course::{Course, NodeCourse, WaitCourse, maintenance};
-use super::faster::Cost;
 use super::gaps::{self, NotChecked};
 use super::question::Question;
 use super::unread::{absent_kinds, describe_absent};
@@ -299,7 +298,12 @@ impl NoRoom {
     }
 }
 
-pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<Cost>) -> Forecast {
+pub fn report(
+    plan: &DrainPlan,
+    question: &Question,
+    course: Course,
+    budgets: Vec<BudgetForecast>,
+) -> Forecast {
     let maintenance = maintenance(plan, question).map(|setup| setup.takes.as_secs());
     let is_other = |other: &&DrainPlan| {
         let has_ended = other.status.as_ref().is_some_and(DrainPlanStatus::run_has_ended);
@@ -340,7 +344,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         fits_window: window.map(|_| closes_at.is_none_or(|closes| ends_at.is_some_and(|end| end <= closes))),
         window_closes_at: closes_at,
         nodes,
-        budgets: costs.into_iter().map(budget).collect(),
+        budgets,
         faster_by: Vec::new(),
         enough_nodes: None,
         cordon_limit: None,
@@ -398,15 +402,6 @@ fn wait(of: WaitCourse, plan_ends: Option<Timestamp>) -> Wait {
         budget: of.cause.budget.map(|(namespace, name)| format!("{namespace}/{name}")),
         pods: of.pods,
         message: of.message,
-    }
-}
-
-pub fn budget(cost: Cost) -> BudgetForecast {
-    BudgetForecast {
-        namespace: cost.budget.namespace.to_string(),
-        name: cost.budget.name.to_string(),
-        seconds: cost.seconds,
-        faster_by: cost.faster_by.into_iter().map(|(change, seconds)| FasterBy { change, seconds }).collect(),
     }
 }
 

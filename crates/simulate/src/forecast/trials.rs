@@ -56,10 +56,10 @@ impl Summary {
 }
 
 /// The trials of one forecast. Each runs at most once.
-pub struct Trials<'a, W> {
+pub struct Trials<'a> {
     question: &'a Question,
     plan: &'a DrainPlan,
-    workers: &'a W,
+    workers: &'a dyn Workers,
     /// How many nodes the plan has, and how many nodes and pods it moves.
     nodes: usize,
     pub objects: usize,
@@ -71,8 +71,13 @@ pub struct Trials<'a, W> {
     pub has_stopped: bool,
 }
 
-impl<'a, W: Workers> Trials<'a, W> {
-    pub fn new(question: &'a Question, plan: &'a DrainPlan, course: &Course, workers: &'a W) -> Self {
+impl<'a> Trials<'a> {
+    pub fn new(
+        question: &'a Question,
+        plan: &'a DrainPlan,
+        course: &Course,
+        workers: &'a dyn Workers,
+    ) -> Self {
         let objects = course.nodes.keys().map(|node| 1 + question.cluster.pod_count(node)).sum();
         Self {
             question,

@@ -1,6 +1,7 @@
 //! Who runs the simulations of a forecast. Threads are the caller's business, because WebAssembly has none.
 
 use std::fmt;
+use std::sync::OnceLock;
 
 use crate::api::words::{count, list};
 
@@ -9,11 +10,28 @@ pub trait Workers: Sync {
     /// Returns how many simulations run at once.
     fn count(&self) -> usize;
 
-    /// Calls `work` for each item, the first ones first. The results are in the order of the items.
-    fn map<T: Sync, R: Send>(&self, items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R>;
+    /// Calls `work` for each number below `jobs`, the first ones first. The work may run further jobs.
+    fn run(&self, jobs: usize, work: &(dyn Fn(usize) + Sync));
 
     /// Takes in what is being simulated now.
     fn report(&self, _progress: Progress) {}
+}
+
+impl dyn Workers + '_ {
+    /// Calls `work` for each item. The results are in the order of the items.
+    pub fn map<'t, T: Sync, R: Send + Sync>(
+        &self,
+        items: &'t [T],
+        work: impl Fn(&'t T) -> R + Sync,
+    ) -> Vec<R> {
+        let results: Vec<OnceLock<R>> = items.iter().map(|_| OnceLock::new()).collect();
+        self.run(items.len(), &|job| {
+            if let Some((item, result)) = items.get(job).zip(results.get(job)) {
+                result.get_or_init(|| work(item));
+            }
+        });
+        results.into_iter().filter_map(OnceLock::into_inner).collect()
+    }
 }
 
 /// The calling thread alone.
@@ -24,8 +42,8 @@ impl Workers for OneByOne {
         1
     }
 
-    fn map<T: Sync, R: Send>(&self, items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
-        items.iter().map(work).collect()
+    fn run(&self, jobs: usize, work: &(dyn Fn(usize) + Sync)) {
+        (0..jobs).for_each(work);
     }
 }
 
@@ -38,6 +56,8 @@ pub enum Progress {
     Slowest,
     /// Changes that may save time, such as `8 nodes at once`.
     Advice(Vec<String>),
+    /// The upgrade of a pool. So many simulations of all pools have ended.
+    Upgrade { pool: String, ended: u64 },
 }
 
 impl fmt::Display for Progress {
@@ -48,6 +68,9 @@ impl fmt::Display for Progress {
             }
             Self::Slowest => f.write_str("simulating the worst case"),
             Self::Advice(changes) => write!(f, "trying {}", list(changes)),
+            Self::Upgrade { pool, ended } => {
+                write!(f, "simulating the upgrade of pool {pool}: trial {}", ended + 1)
+            }
         }
     }
 }

@@ -12,7 +12,7 @@ use jiff::Timestamp;
 use super::setup::{Delay, NodeSetup, Template, WorkloadSetup};
 use crate::cluster::{OwnerRef, Pod, PodKey, Text};
 use crate::memory::Attempts;
-use crate::planner::Helper;
+use crate::planner::{Focus, Helper};
 
 /// A workload and its controller.
 #[derive(Debug)]
@@ -242,6 +242,8 @@ impl fmt::Display for Refusal {
 #[derive(Debug)]
 pub(super) struct RunningHelper {
     pub helper: Helper,
+    /// Without one, it judges all nodes after each change.
+    pub focus: Option<Focus>,
     pub attempts: Attempts,
     pub due: Option<Timestamp>,
     /// Whether a move waits, perhaps for room. Any pod may then matter.

@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::calls::send_requests;
@@ -55,7 +54,7 @@ pub(super) fn drift(world: &mut WorldState, nodes: &[Text], drift: Drift) {
         let of_claim = || cluster.intermediaries().node_claims.get(&node.name)?.expires_at;
         Some((node.has_removal_taint().then_some(now).or_else(of_claim)?, node.name.clone()))
     };
-    let mut pools = HashMap::default();
+    let mut pools = BTreeMap::new();
     for name in waiting.iter().map(|node| karpenter_pools::name_of(node)) {
         pools.entry(name).or_insert_with_key(|name| karpenter_pools::load(cluster, name));
     }
@@ -356,6 +355,9 @@ fn advance(world: &mut WorldState, model: &mut KarpenterState, node: &Node, stag
             for pod in karpenter_holds::moving_pods(world.store.cluster(), node) {
                 scheduler::release(world, &pod);
             }
+            if let Some(pool) = model.pools.get_mut(&karpenter_pools::name_of(node)) {
+                pool.last_ended = Some(node.clone());
+            }
             machines::terminate_node(world, &node.name);
             model.reports.push(Report::MachineEnded);
             model.has_news = true;
@@ -370,7 +372,7 @@ pub(super) fn end_endless_drains(world: &mut WorldState) -> Vec<Text> {
     let mut ended = Vec::new();
     for (node, stage) in &mut model.commands {
         if let Stage::Draining(drain) = stage {
-            drain.deadline = Some(world.now);
+            (drain.deadline, drain.idle_until) = (Some(world.now), world.now);
             ended.push(node.name.clone());
         }
     }
@@ -394,11 +396,17 @@ fn join(world: &mut WorldState, old: &Node, name: &Text) {
     apply_node_step(world, NodeStep::Add(setup));
 }
 
-/// Returns the NodeClaims that matter to a plan: those that have drifted, and those that have not joined.
-pub(super) fn view(model: &KarpenterState, world: &WorldState) -> Karpenter {
+/// Returns the NodeClaims that matter to a plan: those of these nodes that have drifted, and those that have not joined.
+pub(super) fn view<'n>(
+    model: &KarpenterState,
+    world: &WorldState,
+    nodes: impl Iterator<Item = &'n Text>,
+) -> Karpenter {
     let cluster = world.store.cluster();
     let mut view = Karpenter::default();
-    for (node, since) in model.drifted.iter().filter_map(|(name, since)| Some((cluster.node(name)?, since))) {
+    for (node, since) in
+        nodes.filter_map(|name| model.drifted.get(name).and_then(|since| Some((cluster.node(name)?, since))))
+    {
         view.add_claim(Machine {
             claim: node.name.clone(),
             node: Some(node.name.clone()),
@@ -436,7 +444,10 @@ fn publish(world: &mut WorldState) {
 
 /// Shows the NodeClaims to a process.
 pub(super) fn tell(world: &mut WorldState, process: usize) {
-    let Some(view) = world.karpenter.as_ref().map(|model| Arc::new(view(model, world))) else { return };
+    let Some(view) = world.karpenter.as_ref().map(|model| Arc::new(view(model, world, model.drifted.keys())))
+    else {
+        return;
+    };
     let moment = world.clocks(process);
     if let Some(process) = world.processes.get_mut(process) {
         process.reconciler.observe(ObjectEvent::Karpenter(Some(view)), moment);

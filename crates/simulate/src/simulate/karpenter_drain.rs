@@ -29,7 +29,13 @@ pub(super) enum Next {
 pub(super) fn begin(world: &WorldState, node: &Node, timeout: Option<Duration>) -> Drain {
     let pods = world.store.cluster().pods_on(&node.name).filter(|pod| !pod.mirror && !pod.finished());
     let deadline = timeout.map(|timeout| world.later(timeout));
-    Drain { began: world.now, deadline, pods: pods.cloned().collect(), tried_at: None, has_forced: false }
+    Drain {
+        began: world.now,
+        deadline,
+        pods: pods.cloned().collect(),
+        idle_until: world.now,
+        has_forced: false,
+    }
 }
 
 /// Returns the pods that the drain waits for. A pod that its controller puts back on the node would keep it busy for ever.
@@ -57,6 +63,9 @@ pub(super) fn advance(
     drain: &mut Drain,
     reports: &mut Vec<Report>,
 ) -> Next {
+    if world.now < drain.idle_until && world.idle_drains.contains(&node.name) {
+        return Next::Look(Some(drain.idle_until).filter(|at| *at < Timestamp::MAX));
+    }
     let (now, pods) = (world.now, awaited(world, node, drain));
     let is_over = drain.deadline.is_some_and(|deadline| now >= deadline);
     if pods.iter().all(|pod| is_over && pod.terminating()) {
@@ -83,17 +92,15 @@ pub(super) fn advance(
     });
     let next = own_times.flatten().chain(drain.deadline).filter(|at| now < *at).min();
     force(world, node, drain, expired, reports);
-    if drain.tried_at != Some(world.store.version()) || others.iter().any(|pod| pod.protection.is_some()) {
-        let group = |pod: &Arc<Pod>| (pod.priority() >= CRITICAL, pod.stays());
-        let first = pods.iter().map(group).min();
-        for pod in others
-            .iter()
-            .filter(|pod| Some(group(pod)) == first && pod.kept_from_karpenter_until(now).is_none())
-        {
-            machines::evict(world, pod);
-        }
-        drain.tried_at = Some(world.store.version());
+    let group = |pod: &Arc<Pod>| (pod.priority() >= CRITICAL, pod.stays());
+    let first = pods.iter().map(group).min();
+    for pod in
+        others.iter().filter(|pod| Some(group(pod)) == first && pod.kept_from_karpenter_until(now).is_none())
+    {
+        machines::evict(world, pod);
     }
+    world.idle_drains.add(&node.name);
+    drain.idle_until = next.unwrap_or(Timestamp::MAX);
     Next::Look(next)
 }
 

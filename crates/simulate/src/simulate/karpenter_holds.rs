@@ -11,9 +11,9 @@ use super::case::Doubt;
 use super::karpenter_state::{Hold, KarpenterState, PoolState, Stage, Unplaceable};
 use super::state::WorldState;
 use super::{karpenter_machines, karpenter_pools, node_images, scheduler};
-use crate::api::names;
-use crate::budget::{holds_for_karpenter, scaled};
+use crate::budget::scaled;
 use crate::cluster::{Amount, Cluster, Node, Pdb, Pod, PodTerm, Resources, Spread, Unmodelled, ZONE};
+use crate::planner::{KarpenterHold, karpenter_holds};
 use crate::scheduler::{Fit, Load, Misfit, Scene, is_local_to};
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
@@ -61,16 +61,11 @@ pub(super) fn of_node<'w>(
 ) -> impl Iterator<Item = Hold> + use<'w> {
     let cluster = world.store.cluster();
     let has_timeout = timeout(cluster, model.drift.timeout, node).is_some();
-    let of_pod = move |pod: &Arc<Pod>| {
-        if has_timeout {
-            None
-        } else if pod.kept_from_karpenter_until(world.now).is_some() {
-            Some(Hold::Pod(Arc::clone(pod)))
-        } else {
-            holds_for_karpenter(cluster, pod).then(|| Hold::Budget(Arc::clone(pod)))
-        }
-    };
-    let is_annotated = node.annotations.get(names::DO_NOT_DISRUPT).is_some_and(|value| &**value == "true");
+    let held = karpenter_holds(cluster, node, has_timeout, world.now).map(|hold| match hold {
+        KarpenterHold::Node => Hold::Node,
+        KarpenterHold::Pod(pod, _) => Hold::Pod(Arc::clone(pod)),
+        KarpenterHold::Budget(pod) => Hold::Budget(Arc::clone(pod)),
+    });
     // The pods are only placed if nothing else holds the node.
     let pool = model.pools.get(&karpenter_pools::name_of(node));
     let unplaceable =
@@ -86,12 +81,7 @@ pub(super) fn of_node<'w>(
                 && node.created.is_none_or(|at| world.now.duration_since(at) > INITIALIZES)
         }
     };
-    is_annotated
-        .then_some(Hold::Node)
-        .into_iter()
-        .chain(is_uninitialized.then_some(Hold::Uninitialized))
-        .chain(cluster.pods_on(&node.name).filter_map(of_pod))
-        .chain(unplaceable)
+    is_uninitialized.then_some(Hold::Uninitialized).into_iter().chain(held).chain(unplaceable)
 }
 
 /// Returns the pods that fit neither a present node nor a new one. A static pool replaces a node without asking that.

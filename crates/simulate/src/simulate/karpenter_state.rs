@@ -39,7 +39,7 @@ pub(super) struct KarpenterState {
     pub awaits_expiry_until: Timestamp,
     /// In the order of their start.
     pub commands: Vec<(Arc<Node>, Stage)>,
-    pub pools: HashMap<Text, PoolState>,
+    pub pools: BTreeMap<Text, PoolState>,
     /// The pods for whose replacements it counts on a node, by that node.
     pub expected: BTreeMap<Text, Vec<Arc<Pod>>>,
     /// How many machines it has started.
@@ -71,8 +71,8 @@ pub(super) struct Drain {
     pub deadline: Option<Timestamp>,
     /// All pods that the node had to lose.
     pub pods: Vec<Arc<Pod>>,
-    /// The version of the cluster after the last requests. The same cluster would give the same answers.
-    pub tried_at: Option<u64>,
+    /// Until then it does nothing, unless its node or one of its PDBs changes.
+    pub idle_until: Timestamp,
     pub has_forced: bool,
 }
 
@@ -85,6 +85,8 @@ pub(super) struct PoolState {
     /// How much more than at the start its nodes have of each resource that it limits.
     pub added: HashMap<Text, i128>,
     pub budgets: Vec<PoolBudget>,
+    /// The node that has ended last. A pool without nodes gets one like it for a Pending pod.
+    pub last_ended: Option<Node>,
 }
 
 /// Something that Karpenter has done to a node.

@@ -17,13 +17,15 @@ pub(super) fn sort_for_eviction(world: &WorldState, pods: &mut [Arc<Pod>]) {
 }
 
 pub(super) fn evict(world: &mut WorldState, pod: &Pod) -> bool {
+    let node = pod.node.clone().unwrap_or_default();
     if admission::of_eviction(world, pod).is_some() {
+        world.idle_drains.refused(&node, None);
         return false;
     }
     let eviction = Evict {
         pod: pod.key(),
         uid: pod.uid.clone(),
-        node: pod.node.clone().unwrap_or_default(),
+        node,
         spends: Vec::new(),
         signals_operator: true,
         owner: None,
@@ -34,6 +36,9 @@ pub(super) fn evict(world: &mut WorldState, pod: &Pod) -> bool {
     if is_accepted {
         scheduler::release(world, pod);
     } else {
+        for budget in world.store.cluster().budgets_of(pod) {
+            world.idle_drains.refused(&eviction.node, Some(budget.key()));
+        }
         // An operator that watches for such requests moves the pod.
         operators::operator_denies(world, &eviction);
     }

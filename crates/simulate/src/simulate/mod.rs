@@ -30,6 +30,7 @@ mod disruption;
 #[cfg(any(test, feature = "faults"))]
 mod faults;
 mod helper;
+mod idle_drains;
 mod karpenter;
 mod karpenter_drain;
 mod karpenter_holds;

@@ -36,7 +36,15 @@ pub(super) fn add_for(world: &mut WorldState, pod: &Pod) -> bool {
 fn fitting_node(world: &WorldState, pod: &Pod, name: &Text) -> Option<(Node, Vec<Arc<Pod>>)> {
     let cluster = world.store.cluster();
     let fit = Fit::new(Scene { cluster, moves: &world.assumed, drained: None }, pod);
-    new_nodes_for(cluster, pod, name).find_map(|(node, model)| {
+    let ended = world
+        .karpenter
+        .iter()
+        .flat_map(|model| model.pools.values())
+        .filter_map(|pool| pool.last_ended.as_ref());
+    let ended = ended
+        .filter(|old| karpenter_pools::pool_of(cluster, old).is_some())
+        .map(|old| (old.new_like(name), old));
+    new_nodes_for(cluster, pod, name).chain(ended).find_map(|(node, model)| {
         // Only a NodePool that was read says what its new nodes are like, and how many it may have.
         let has_pool = karpenter_pools::pool_of(cluster, model).is_some();
         let node = if has_pool { karpenter_machines::successor(cluster, model, name) } else { node };

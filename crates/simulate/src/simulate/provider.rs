@@ -1,5 +1,6 @@
 //! What a cloud provider or Karpenter does to a cluster. No controller of drainplan takes part.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -12,8 +13,9 @@ use super::machines::{self, evict, terminate_node};
 use super::setup::Delay;
 use super::store::StoredChange;
 use super::world::{World, handle, react};
-use super::{admission, karpenter, karpenter_holds, node_images};
+use super::{admission, helper, karpenter, karpenter_holds, node_images};
 use crate::cluster::{BudgetKey, Cluster, Node, Object, Pdb, Pod, PodPhase, RestartPolicy, Text};
+use crate::planner::{Focus, Helper};
 
 impl World {
     /// Changes the image of a NodePool whose budget allows so many nodes at once. Exactly these nodes have then drifted.
@@ -159,6 +161,22 @@ impl World {
     /// Asks for the eviction of a pod. Returns whether the API server accepts it.
     pub(crate) fn evict(&mut self, pod: &Pod) -> bool {
         evict(&mut self.state, pod)
+    }
+
+    /// Notes that the drain of a node has sent all its requests.
+    pub(crate) fn rest_drain(&mut self, node: &Text) {
+        self.state.idle_drains.add(node);
+    }
+
+    /// Whether these requests would get the same answers again.
+    pub(crate) fn is_drain_idle(&self, node: &str) -> bool {
+        self.state.idle_drains.contains(node)
+    }
+
+    /// Starts `kubectl drainplan unblock` for the pods of some PDBs.
+    pub(crate) fn help(&mut self, settings: Helper, budgets: Arc<BTreeSet<BudgetKey>>) {
+        let nodes = self.store().cluster().nodes_with_drain_sign().map(|node| node.name.clone()).collect();
+        helper::set(&mut self.state, Some(settings), Some(Focus { budgets, nodes }));
     }
 
     /// Deletes a pod, whatever its budget says.

@@ -11,6 +11,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::call::{Call, Response};
 use super::case::{Case, Doubt, Doubts};
 use super::components::{Admissions, Kubelet, NodeStep, Operator, Owner, PodState, PodStep, WorkStep};
+use super::idle_drains::IdleDrains;
 use super::process::{Lease, Process, Stream};
 use super::room::Room;
 use super::setup::{Delay, MaintenanceSetup, OperatorSetup, Span, Template, Timing};
@@ -185,6 +186,7 @@ pub(super) struct WorldState {
     pub(super) faults: super::faults::PendingFaults,
     /// How drained nodes are maintained, by the name of the plan.
     pub(super) maintenance: BTreeMap<String, MaintenanceSetup>,
+    pub(super) idle_drains: IdleDrains,
     /// `None` until a NodePool has drifted.
     pub(super) karpenter: Option<super::karpenter_state::KarpenterState>,
     /// `None` unless `kubectl drainplan unblock` runs.
@@ -247,6 +249,7 @@ impl WorldState {
             maintained: BTreeSet::new(),
             boots: 0,
             new_nodes: 0,
+            idle_drains: IdleDrains::default(),
             karpenter: None,
             helper: None,
             trace: Vec::new(),

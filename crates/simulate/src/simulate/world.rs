@@ -61,7 +61,7 @@ impl World {
     }
     /// Starts `kubectl drainplan unblock` in place of the one that runs, which is killed. `None` only kills that one.
     pub fn set_helper(&mut self, settings: Option<Helper>) {
-        helper::set(&mut self.state, settings);
+        helper::set(&mut self.state, settings, None);
     }
     /// Lets every process begin each decision with an empty cache. Nothing else may change by that.
     pub fn disable_caches(&mut self) {
@@ -239,6 +239,9 @@ pub(super) fn react(world: &mut WorldState) {
     }
     for change in world.store.take_changes() {
         watches::broadcast(world, &change);
+        if let StoredChange::Applied(object) | StoredChange::Deleted(object) = &change {
+            world.idle_drains.wake_for(object);
+        }
         match &change {
             StoredChange::Applied(object) => match &**object {
                 Object::Pod(pod) => pod_changed(world, pod, false),

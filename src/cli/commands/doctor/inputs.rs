@@ -17,7 +17,7 @@ use crate::cli::steps::threads::Threads;
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table;
 use crate::cluster::{Manifest, Notes, adapted_manifests};
-use crate::forecast::Workers as _;
+use crate::forecast::Workers;
 
 /// The content of the files.
 #[derive(Default)]
@@ -54,7 +54,8 @@ impl Inputs {
         let spinner = Spinner::start("looking for manifests");
         let files = folders::files(paths, notes)?;
         let begun = AtomicUsize::new(1);
-        let results = Threads::for_pods(0, drop).map(&files, |file| {
+        let threads: &dyn Workers = &Threads::for_pods(0, drop);
+        let results = threads.map(&files, |file| {
             spinner.say(&format!(
                 "reading file {} of {}",
                 begun.fetch_add(1, Ordering::Relaxed),

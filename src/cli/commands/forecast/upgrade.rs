@@ -65,8 +65,10 @@ pub fn simulate(
         let exists = cluster.namespace(name).is_some() || cluster.pods().any(|pod| *pod.namespace == **name);
         ensure!(exists, "there is no namespace {name}, or it has no pod; kubectl get namespaces lists them");
     }
-    let _spinner = Spinner::start("simulating the upgrades");
-    let threads = Threads::for_pods(cluster.pod_count_of_all(), drop::<Progress>);
+    let spinner = Spinner::start("simulating the upgrades");
+    let threads = Threads::for_pods(cluster.pod_count_of_all(), |progress: Progress| {
+        spinner.say(&progress.to_string())
+    });
     let mut report = match forecast(&question, &threads) {
         Err(NoUpgradeForecast::NoPool) if !arguments.names_upgrade() => return Ok(None),
         Err(NoUpgradeForecast::NoPool) => {
@@ -130,7 +132,7 @@ pub fn outcome(
 pub fn text(report: &UpgradeForecast, layout: &Layout, shows_all: bool) -> String {
     let pen = Pen { layout, wording: layout.wording() };
     let Outline { errors, doubts, unread, costs } = report.outline(shows_all);
-    let each = |listed: &[(_, &PoolProblem)]| {
+    let each = |listed: &[(_, PoolProblem)]| {
         listed.iter().map(|(_, it)| it.problem.clone()).collect::<Vec<Problem>>()
     };
     let mut causes = each(&[errors, doubts].concat());

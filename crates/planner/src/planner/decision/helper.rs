@@ -1,11 +1,12 @@
 //! The settings of a helper, and its report. A helper starts replacements first for the drains of others.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use jiff::SignedDuration;
 
 use crate::api::{Eviction, Loss, PodPolicy, PodRule};
-use crate::cluster::{Cluster, Labels, Selector, Text};
+use crate::cluster::{BudgetKey, Cluster, Labels, Pod, Selector, Text};
 use crate::explain::policy_of_helper;
 
 /// `kubectl drainplan unblock`, or the controller with `--unblock-namespaces`.
@@ -35,6 +36,22 @@ impl Helper {
             rules: vec![PodRule { allow, ..PodRule::default() }],
             ..policy_of_helper()
         }
+    }
+}
+
+/// The part of a cluster that a simulated helper judges, so that a decision costs only as much as has changed.
+#[derive(Debug, Clone, Default)]
+pub struct Focus {
+    /// The PDBs whose pods may need help.
+    pub budgets: Arc<BTreeSet<BudgetKey>>,
+    /// The nodes that have changed since the last decision, or were being emptied then.
+    pub nodes: BTreeSet<Text>,
+}
+
+impl Focus {
+    #[must_use]
+    pub fn includes(&self, cluster: &Cluster, pod: &Pod) -> bool {
+        cluster.budgets_of(pod).any(|budget| self.budgets.contains(&budget.key()))
     }
 }
 

@@ -21,9 +21,9 @@ impl Workers for Recorder {
         self.count
     }
 
-    fn map<T: Sync, R: Send>(&self, items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
-        self.batches.lock().unwrap().push(items.len());
-        items.iter().map(work).collect()
+    fn run(&self, jobs: usize, work: &(dyn Fn(usize) + Sync)) {
+        self.batches.lock().unwrap().push(jobs);
+        (0..jobs).for_each(work);
     }
 
     fn report(&self, progress: Progress) {

@@ -264,16 +264,16 @@ fn the_drains_of_karpenter_do_not_count_on_the_same_room() {
     assert!(report.succeeds() && reasons.is_empty(), "no pod has waited for a node: {report:#?}");
 }
 
-/// Gives each pool a simulator of its own, which has simulated nothing before.
-struct Apart;
+/// Runs the jobs from the last to the first, so that each simulation follows other ones.
+struct Backwards;
 
-impl Workers for Apart {
+impl Workers for Backwards {
     fn count(&self) -> usize {
-        usize::MAX
+        1
     }
 
-    fn map<T: Sync, R: Send>(&self, items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
-        items.iter().map(work).collect()
+    fn run(&self, jobs: usize, work: &(dyn Fn(usize) + Sync)) {
+        (0..jobs).rev().for_each(work);
     }
 }
 
@@ -300,7 +300,7 @@ fn the_upgrade_of_one_pool_leaves_no_trace_in_that_of_the_next() {
             .question();
         assert_eq!(
             upgrade::forecast(&question, &OneByOne),
-            upgrade::forecast(&question, &Apart),
+            upgrade::forecast(&question, &Backwards),
             "{provider:?}"
         );
     }

@@ -1,28 +1,28 @@
 //! Which cases of an upgrade are simulated: the expected one, the worst ones, and after a failure the best ones.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::causes::{Causes, Culprit};
+use super::causes::{Cause, Causes, Culprit};
 use super::course::{Course, Trial};
 use super::pool::Pool;
 use super::room;
-use super::simulator::Simulator;
-use super::suspects::{self, Suspects};
-use crate::cluster::{BudgetKey, Cluster, Node, Pdb};
+use super::simulator::{PoolTrials, SPARE_PODS};
+use super::suspects::{self, Suspect, Suspects};
+use crate::api::{Outlook, Reason};
+use crate::cluster::{BudgetKey, Node, RestartPolicy};
 use crate::forecast::Verdict;
 use crate::forecast::limits::Limit;
 use crate::reconciler::Random;
-use crate::simulate::{Case, Doubt, Doubts};
+use crate::simulate::{Case, Doubt, Doubts, Hold};
 
 /// For how many kinds of budgets the worst order is simulated at least, and how many pods these trials may have together beyond that.
 const SUSPECTS: usize = 64;
 const MAX_SUSPECTED_PODS: usize = 500_000;
-/// How many random orders are tried, and how many pods they move together at most, unless the pool has more.
+/// How many random orders are tried at most.
 const MAX_SHUFFLES: usize = 8;
 /// Few orders may pack the pods so badly that one is left without room.
 const MAX_SHUFFLES_FOR_ROOM: usize = 256;
-const MAX_SHUFFLED_PODS: usize = 5_000;
 
 /// A trial, and what has happened in it.
 pub type Tried<'q> = (Trial<'q>, Course);
@@ -32,65 +32,69 @@ pub struct Cases<'q> {
     pub expected: Course,
     /// The first one is the whole upgrade with the slowest pods, in the expected order.
     pub worst: Vec<Tried<'q>>,
-    /// The budgets that come near the limit, and for which no trial was left.
+    /// The worst trial of each budget that comes near the limit; `None` beyond the first ones of its kind.
+    pub own: BTreeMap<BudgetKey, Option<Trial<'q>>>,
+    /// Those for whose kind no trial was left.
     pub untried: Vec<BudgetKey>,
     /// Those that come near it, or block, as soon as their workloads have fewer pods.
     pub shrinking: Vec<BudgetKey>,
 }
 
 impl<'q> Cases<'q> {
-    /// Simulates the upgrade of a pool with some changed budgets.
-    pub fn of(simulator: &mut Simulator<'_>, pool: &Pool<'q>, changed: &[Pdb]) -> Result<Self, Limit> {
-        let Suspects { tried: mut suspects, shrinking } = suspects::of_budgets(simulator, pool, changed);
-        let cluster = Arc::clone(&simulator.before);
-        let untried = suspects
-            .split_off(suspects.len().min(SUSPECTS.max(MAX_SUSPECTED_PODS / pods_of(&cluster, pool))))
-            .into_iter()
-            .flat_map(|it| it.budgets)
-            .collect();
-        let mut others = suspects::of_webhooks(simulator, pool);
-        let mut run =
-            |trial: Trial<'q>| simulator.run(pool, &trial, changed, &|_| false).map(|course| (trial, course));
-        let (_, expected) = run(by_name(pool, Case::default()))?;
-        let (slowest, course) = run(by_name(pool, Case::worst()))?;
-        // The bound says nothing about room, for which any order may be the worst.
-        let lacks_room = !room::grows(&cluster, pool)
-            && (expected.lacked_room || course.lacked_room || room::is_tight(&cluster, pool));
+    pub fn of(trials: &PoolTrials<'q>) -> Result<Self, Limit> {
+        let PoolTrials { cluster, pool, .. } = *trials;
+        let slowest = Trial::of(pool, Case::worst());
+        let mut courses =
+            trials.run_all(&[Trial::of(pool, Case::default()), slowest.clone()], &[])?.into_iter();
+        let (expected, slow) = courses.next().zip(courses.next()).unwrap_or_default();
+
+        // The bound of the suspects says nothing about room, for which any order may be the worst.
+        let grows = room::grows(cluster, pool);
+        let is_tight = !grows && room::is_tight(cluster, pool);
+        let lacked_room = if grows { BTreeSet::new() } else { &expected.lacked_room | &slow.lacked_room };
+        let lacks_room = is_tight || !lacked_room.is_empty();
+        let has_room = |owner: Option<&_>| !is_tight && !lacked_room.contains(&owner.cloned());
+        let Suspects { tried: mut suspects, shrinking } = suspects::of_budgets(trials, &has_room);
+        let pods = pool.nodes.iter().map(|node| cluster.pod_count(&node.name)).sum::<usize>().max(1);
+        let untried = suspects.split_off(suspects.len().min(SUSPECTS.max(MAX_SUSPECTED_PODS / pods)));
+        let untried: Vec<BudgetKey> = untried.into_iter().flatten().map(|(key, _)| key).collect();
+
+        let mut worst = vec![(slowest.clone(), slow)];
+        for tried in trials.simulator.workers.map(&suspects, |suspect| until_one_passes(trials, suspect)) {
+            worst.extend(tried?);
+        }
+        let mut others = suspects::of_webhooks(trials);
         if lacks_room {
-            let orders = room::extreme_orders(&cluster, pool);
+            let orders = room::extreme_orders(cluster, pool);
             others.extend(orders.map(|order| Trial { order: Some(order), ..slowest.clone() }));
         }
-        if !suspects.is_empty() || !others.is_empty() || room::has_bound_pods(&cluster, pool) {
+        if !suspects.is_empty() || !others.is_empty() || room::has_bound_pods(cluster, pool) {
             let at_once = pool.most_at_once;
             others.extend((at_once > pool.at_once).then(|| Trial { at_once, ..slowest.clone() }));
+            // Random orders are the last check of a success. Beside a known cause, they only look for further ones.
+            let least =
+                usize::from(expected.causes.is_empty() && worst.iter().all(|(_, it)| it.causes.is_empty()));
+            let orders = if lacks_room {
+                (SPARE_PODS / pods).min(MAX_SHUFFLES_FOR_ROOM)
+            } else {
+                trials.spare().min(MAX_SHUFFLES)
+            };
             // Pods that stop soon free their room, and take that of others, in another order.
             let hasty = Case { doubts: Doubts::ALL.without(Doubt::SlowStop), ..Case::default() };
             let cases = [Case::worst(), Case::worst(), hasty.clone(), hasty].into_iter().cycle();
             let variants = cases.zip([at_once, pool.at_once].into_iter().cycle());
-            let most = if lacks_room { MAX_SHUFFLES_FOR_ROOM } else { MAX_SHUFFLES };
-            let trials = shuffles(&cluster, pool, most).into_iter().zip(variants);
-            others.extend(trials.map(|(order, (case, at_once))| Trial {
-                case,
+            let shuffled = shuffles(pool, orders.max(least)).into_iter().zip(variants);
+            others.extend(shuffled.map(|(order, (case, at_once))| Trial {
                 order: Some(order),
                 at_once,
-                watched: None,
+                ..Trial::of(pool, case)
             }));
         }
-        let mut worst = vec![(slowest, course)];
-        for suspect in suspects {
-            for (trial, key) in suspect.trials.into_iter().zip(suspect.budgets) {
-                let tried = run(trial)?;
-                let has_passed = !tried.1.causes.contains_key(&Culprit::Budget(key));
-                worst.push(tried);
-                if has_passed {
-                    break;
-                }
-            }
-        }
-        for trial in others {
-            worst.push(run(trial)?);
-        }
-        Ok(Self { expected, worst, untried, shrinking })
+        let courses = trials.run_all(&others, &[])?;
+        worst.extend(others.into_iter().zip(courses));
+        let own =
+            suspects.into_iter().flatten().chain(untried.iter().map(|key| (key.clone(), None))).collect();
+        Ok(Self { expected, worst, own, untried, shrinking })
     }
 
     pub fn courses(&self) -> impl Iterator<Item = &Course> {
@@ -107,17 +111,22 @@ impl<'q> Cases<'q> {
     }
 }
 
-fn pods_of(cluster: &Cluster, pool: &Pool<'_>) -> usize {
-    pool.nodes.iter().map(|node| cluster.pod_count(&node.name)).sum::<usize>().max(1)
+/// Runs the trials of budgets that are alike. If one passes, so would the others.
+fn until_one_passes<'q>(trials: &PoolTrials<'q>, suspect: &Suspect<'q>) -> Result<Vec<Tried<'q>>, Limit> {
+    let mut tried = Vec::new();
+    for (key, trial) in suspect.iter().filter_map(|(key, trial)| Some((key, trial.as_ref()?))) {
+        let course = trials.run(trial, &[], &|_| false)?;
+        let has_passed = !course.causes.contains_key(&Culprit::Budget(key.clone()));
+        tried.push((trial.clone(), course));
+        if has_passed {
+            break;
+        }
+    }
+    Ok(tried)
 }
 
-fn by_name<'q>(pool: &Pool<'q>, case: Case) -> Trial<'q> {
-    Trial { case, order: None, at_once: pool.at_once, watched: None }
-}
-
-/// Returns some random orders, which are the same each time.
-fn shuffles<'q>(cluster: &Cluster, pool: &Pool<'q>, most: usize) -> Vec<Vec<&'q Arc<Node>>> {
-    let pods = pods_of(cluster, pool);
+/// Returns up to so many random orders, which are the same each time.
+fn shuffles<'q>(pool: &Pool<'q>, most: usize) -> Vec<Vec<&'q Arc<Node>>> {
     let mut random = Random::new(1);
     let names = |order: &[&'q Arc<Node>]| order.iter().map(|node| &node.name).collect::<Vec<_>>();
     let mut known = BTreeSet::from([names(&pool.nodes)]);
@@ -126,39 +135,51 @@ fn shuffles<'q>(cluster: &Cluster, pool: &Pool<'q>, most: usize) -> Vec<Vec<&'q 
         order.sort_by_cached_key(|_| random.draw());
         order
     });
-    orders
-        .filter(|order| known.insert(names(order)))
-        .take((MAX_SHUFFLED_PODS / pods).clamp(1, most))
-        .collect()
+    orders.filter(|order| known.insert(names(order))).take(most).collect()
 }
 
 /// Looks for a case in which an upgrade succeeds although the expected one does not. The most likely cases come first.
-pub fn best<'q>(
-    simulator: &mut Simulator<'_>,
-    pool: &Pool<'q>,
-    expected: &Course,
-) -> Result<Option<Tried<'q>>, Limit> {
-    let is_culprit = |key: &BudgetKey| expected.causes.contains_key(&Culprit::Budget(key.clone()));
-    let best_order = suspects::best_order(&simulator.before, pool, is_culprit);
-    let best = Case { is_best: true, ..Case::default() };
-    let mut trials = vec![
-        Trial { order: Some(best_order.clone()), ..by_name(pool, Case::default()) },
-        by_name(pool, best.clone()),
-    ];
-    for order in [best_order].into_iter().chain(shuffles(&simulator.before, pool, MAX_SHUFFLES)) {
-        let numbers = BTreeSet::from([pool.at_once, pool.most_at_once]).into_iter();
-        trials.extend(numbers.map(|at_once| Trial {
-            case: best.clone(),
-            order: Some(order.clone()),
-            at_once,
-            watched: None,
-        }));
+pub fn best<'q>(trials: &PoolTrials<'q>, expected: &Course) -> Result<Option<Tried<'q>>, Limit> {
+    let pool = trials.pool;
+    if expected.result() == Verdict::Succeeds
+        || expected.causes.values().any(|it| is_certain(trials, &it.cause))
+    {
+        return Ok(None);
     }
-    for trial in trials {
-        let course = simulator.run(pool, &trial, &[], &|causes| !causes.is_empty())?;
+    let is_culprit = |key: &BudgetKey| expected.causes.contains_key(&Culprit::Budget(key.clone()));
+    let best_order = suspects::best_order(trials.cluster, pool, is_culprit);
+    let best = Trial::of(pool, Case { is_best: true, ..Case::default() });
+    let mut all =
+        vec![Trial { order: Some(best_order.clone()), ..Trial::of(pool, Case::default()) }, best.clone()];
+    for order in [best_order].into_iter().chain(shuffles(pool, trials.spare().clamp(1, MAX_SHUFFLES))) {
+        let numbers = BTreeSet::from([pool.at_once, pool.most_at_once]).into_iter();
+        all.extend(numbers.map(|at_once| Trial { order: Some(order.clone()), at_once, ..best.clone() }));
+    }
+    for trial in all {
+        let course = trials.run(&trial, &[], &|causes| !causes.is_empty())?;
         if course.result() == Verdict::Succeeds {
             return Ok(Some((trial, course)));
         }
     }
     Ok(None)
+}
+
+/// Whether a cause holds in each order and at each speed: it is written in an object of the real cluster.
+fn is_certain(trials: &PoolTrials<'_>, cause: &Cause) -> bool {
+    let PoolTrials { cluster, pool, .. } = *trials;
+    let Cause::Waits(pod, wait) = cause else {
+        return matches!(cause, Cause::Held(Hold::Node | Hold::PoolBudget));
+    };
+    let is_written = matches!(wait.reason, Reason::BudgetNeverAllows | Reason::MultipleBudgets)
+        && wait.outlook == Outlook::NeverClears;
+    let siblings = || cluster.budgets_of(pod).flat_map(|budget| cluster.pods_selected_by(budget));
+    let is_in_pool = |name| pool.nodes.binary_search_by_key(&name, |node| &node.name).is_ok();
+    is_written
+        && siblings()
+            .all(|other| other.restart_policy == RestartPolicy::Always && other.ready && other.is_active())
+        && siblings().any(|other| {
+            other.owner == pod.owner
+                && other.node.as_ref().is_some_and(is_in_pool)
+                && !trials.gets_help(other)
+        })
 }

@@ -23,7 +23,7 @@ pub struct Cloud<'u, 'r> {
     pub now: i64,
     /// Whether the caller needs more of the upgrade.
     pub goes_on: bool,
-    image: Image<'r>,
+    image: &'r Image<'r>,
     /// The names of the new nodes, each with an old node of its zone, by the time at which they join.
     joining: BTreeMap<i64, Vec<(Text, Arc<Node>)>>,
 }
@@ -31,7 +31,7 @@ pub struct Cloud<'u, 'r> {
 impl<'u, 'r> Cloud<'u, 'r> {
     /// Returns `None` for a pool without nodes.
     pub fn new(run: &'u mut Run<'r>) -> Option<Self> {
-        let image = Image::of(run.before, run.pool, run.start)?;
+        let image = run.image?;
         Some(Self { run, now: 0, goes_on: true, image, joining: BTreeMap::new() })
     }
 
@@ -84,7 +84,13 @@ impl<'u, 'r> Cloud<'u, 'r> {
     /// Cordons a node, and returns its drain. If the strategy has none, the drain has ended already.
     pub fn begin_drain(&mut self, node: &Text, timeout: i64) -> Option<Drain> {
         self.run.world.cordon(node);
-        let mut drain = Drain::begin(self.run.world, node, self.now, timeout, self.is_latest_first());
+        let mut pods = self.run.world.pods_to_evict(node);
+        if let Some(key) = &self.run.trial.only {
+            pods.retain(|pod| {
+                self.run.world.store().cluster().budgets_of(pod).any(|budget| budget.key() == *key)
+            });
+        }
+        let mut drain = Drain::begin(node, pods, self.now, timeout, self.is_latest_first());
         if self.run.pool.strategy.drains() {
             return Some(drain);
         }

@@ -6,12 +6,13 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 
 use super::causes::Causes;
+use super::new_node::Image;
 use super::objects::ObjectName;
 use super::outages::Outages;
 use super::pool::Pool;
 use super::report::{NodeResult, NodeUpgrade};
 use crate::api::after;
-use crate::cluster::{BudgetKey, Cluster, Node};
+use crate::cluster::{BudgetKey, Cluster, Node, Text};
 use crate::forecast::Verdict;
 use crate::forecast::limits::Limit;
 use crate::simulate::{Case, Doubts, World};
@@ -20,11 +21,24 @@ use crate::simulate::{Case, Doubts, World};
 #[derive(Clone)]
 pub struct Trial<'q> {
     pub case: Case,
-    /// The nodes in another order than by name.
+    /// The nodes in another order than by name, or only some of them.
     pub order: Option<Vec<&'q Arc<Node>>>,
     pub at_once: usize,
     /// If it is set, the trial ends with the drains of so many nodes from the start of its order.
     pub watched: Option<usize>,
+    /// If it is set, only the pods of this PDB leave, and no machine ends. The others change nothing if all drains begin at once.
+    pub only: Option<BudgetKey>,
+}
+
+impl<'q> Trial<'q> {
+    /// Returns the whole upgrade, by name and with the usual number of nodes at once.
+    pub fn of(pool: &Pool<'q>, case: Case) -> Self {
+        Self { case, order: None, at_once: pool.at_once, watched: None, only: None }
+    }
+
+    pub fn is_whole(&self) -> bool {
+        self.watched.is_none()
+    }
 }
 
 /// What has happened in an upgrade.
@@ -39,8 +53,8 @@ pub struct Course {
     pub outages: Outages,
     /// How many nodes an autoscaler has added for pods without room.
     pub autoscaled_nodes: usize,
-    /// Whether a pod has had to wait for a node.
-    pub lacked_room: bool,
+    /// The owners of the pods that have had to wait for a node.
+    pub lacked_room: BTreeSet<Option<Text>>,
     /// The workloads with pods that find no node after the deletion of their pool.
     pub stranded: BTreeSet<ObjectName>,
     pub doubts_met: Doubts,
@@ -49,6 +63,11 @@ pub struct Course {
 }
 
 impl Course {
+    /// Returns the seconds of the longest drain.
+    pub fn longest_drain(&self) -> Option<i64> {
+        self.nodes.iter().filter_map(|node| Some(node.ends_after? - node.starts_after?)).max()
+    }
+
     /// Returns the verdict if this were the only case.
     pub fn result(&self) -> Verdict {
         let of_node = |node: &NodeUpgrade| match node.result {
@@ -67,6 +86,7 @@ pub struct Run<'r> {
     pub trial: &'r Trial<'r>,
     /// The cluster at the start.
     pub before: &'r Cluster,
+    pub image: Option<&'r Image<'r>>,
     pub world: &'r mut World,
     pub start: Timestamp,
     pub steps: std::ops::Range<u64>,
@@ -95,7 +115,8 @@ impl<'r> Run<'r> {
         let Course { outages, lacked_room, .. } = &mut self.course;
         let (before, counts_outages) = (self.before, self.trial.case.doubts == Doubts::default());
         Ok(self.world.step_watching(until, |cluster, pod, now| {
-            *lacked_room |= pod.finds_no_node();
+            lacked_room
+                .extend(pod.finds_no_node().then(|| pod.owner.as_ref().map(|owner| owner.uid.clone())));
             if counts_outages {
                 outages.see(before, cluster, pod, now);
             }

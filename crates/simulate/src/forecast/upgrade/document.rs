@@ -9,10 +9,9 @@ use crate::api::words::capitalized;
 use crate::api::{ClusterFlags, Wording};
 use crate::forecast::markup::{Block, Step};
 
-/// What the object of a problem does to an upgrade; empty if its own sentence says that.
-type Verb = fn(&PoolProblem) -> &'static str;
+/// Returns what comes before the sentences of a problem of a pool.
+type Lead = fn(&str, &PoolProblem) -> String;
 
-const UNCHECKED: &str = "Not checked:";
 const IN_GIT: &str =
     "If the object comes from git or from a chart, change it there, because the next sync reverts a patch.";
 
@@ -41,27 +40,18 @@ impl UpgradeForecast {
 
         let Outline { errors, doubts, unread, costs } = self.outline(false);
         // The sections keep the order of their worst problems.
-        let mut sections: BTreeMap<Option<&str>, (usize, Vec<Block>)> = BTreeMap::new();
-        let leads: [(_, Verb); 4] = [
-            (errors, effect),
-            (doubts, |_| "may hold the upgrade"),
-            (unread, |_| UNCHECKED),
-            (costs, |_| ""),
+        let mut sections: BTreeMap<Option<String>, (usize, Vec<Block>)> = BTreeMap::new();
+        let leads: [(_, Lead); 4] = [
+            (errors, |pool, error| lead(pool, error, Some(effect(error)))),
+            (doubts, |pool, doubt| lead(pool, doubt, Some("may hold the upgrade"))),
+            (unread, |_, _| "Not checked:".to_owned()),
+            (costs, |pool, cost| lead(pool, cost, None)),
         ];
         let wording = Wording::new(None, self.now);
-        for (rank, (problems, verb)) in leads.into_iter().enumerate() {
+        for (rank, (problems, lead)) in leads.into_iter().enumerate() {
             for (pool, problem) in problems {
-                let lead = match verb(problem) {
-                    UNCHECKED => UNCHECKED.to_owned(),
-                    _ if !problem.summary.is_empty() => format!("Pool {}: {}.", pool.name, problem.summary),
-                    verb if verb.is_empty() || problem.object.namespace.is_none() => {
-                        format!("Pool {}:", pool.name)
-                    }
-                    verb => format!("{} {verb} of pool {}.", problem.object, pool.name),
-                };
-                let section =
-                    sections.entry(problem.object.namespace.as_deref()).or_insert((rank, Vec::new()));
-                section.1.push(of_problem(lead, problem, &wording));
+                let section = sections.entry(problem.object.namespace.clone()).or_insert((rank, Vec::new()));
+                section.1.push(of_problem(lead(&pool.name, &problem), &problem, &wording));
             }
         }
         let mut sections = Vec::from_iter(sections);
@@ -89,6 +79,15 @@ impl UpgradeForecast {
         sentences.extend(with.iter().map(|file| format!("It assumes that {file} is applied (--with).")));
         sentences.extend((!flags.is_empty()).then(|| format!("It was made with {}.", flags.join(" "))));
         sentences.join(" ")
+    }
+}
+
+/// `verb` says what the object does to the upgrade, unless the summary of its problem does.
+fn lead(pool: &str, problem: &PoolProblem, verb: Option<&str>) -> String {
+    match verb.filter(|_| problem.object.namespace.is_some()) {
+        _ if !problem.summary.is_empty() => format!("Pool {pool}: {}.", problem.summary),
+        Some(verb) => format!("{} {verb} of pool {pool}.", problem.object),
+        None => format!("Pool {pool}:"),
     }
 }
 

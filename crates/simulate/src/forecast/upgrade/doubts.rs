@@ -1,12 +1,11 @@
 //! What decides whether an upgrade fails that does not fail in each case.
-//!
-//! A trial that has failed is repeated without each of its assumptions. Those that it cannot do without are the conditions of the failure.
 
 use std::collections::BTreeSet;
 
 use super::cases::{Cases, Tried};
 use super::causes::{Cause, Culprit, Found};
 use super::course::Trial;
+use super::evidence::{Doubted, Evidence};
 use super::objects::{ObjectName, PoolProblem};
 use super::pool::{Pool, seconds};
 use super::problems::{Writer, held};
@@ -17,41 +16,30 @@ use crate::cluster::{BudgetKey, Pod, RestartPolicy};
 use crate::forecast::span;
 use crate::simulate::{Doubt, Hold, Refusal};
 
-/// For how many culprits of a pool the conditions are sought. The others fail "in the worst case".
-const MAX_EXAMINED: usize = 10;
-
 /// What has to come true for a failure, and how a user can rule it out.
 type Condition = (String, Option<Remedy>);
 
 /// Describes each culprit of the worst cases that the expected one does not have.
 pub fn of_worst_cases(
-    simulator: &mut Simulator<'_>,
+    simulator: &Simulator<'_>,
     writer: &Writer<'_>,
-    cases: &Cases<'_>,
+    evidence: &Evidence<'_>,
 ) -> Vec<PoolProblem> {
-    let mut known: BTreeSet<&Culprit> = cases.expected.causes.keys().collect();
-    let mut problems = Vec::new();
-    // The trials for single budgets come first, because they show what the order alone can do.
-    for (trial, course) in cases.worst.iter().skip(1).chain(cases.worst.first()) {
-        for (culprit, found) in course.causes.iter().filter(|(culprit, _)| known.insert(culprit)) {
-            let mut least = (trial.clone(), found.clone());
-            least.0.case.doubts = course.doubts_met;
-            let conditions = if problems.len() < MAX_EXAMINED {
-                reduce(simulator, writer.pool, culprit, &mut least);
-                conditions(simulator, writer.pool, &least.0, &least.1)
-            } else {
-                Vec::new()
-            };
-            let (phrases, remedies): (Vec<String>, Vec<_>) = conditions.into_iter().unzip();
-            let when = if phrases.is_empty() {
-                "in the worst case".to_owned()
-            } else {
-                format!("if {}", phrases.join(", and "))
-            };
-            problems.push(doubt(writer, culprit, &least.1, &when, remedies.into_iter().flatten()));
-        }
-    }
-    let is_new = |key: &&BudgetKey| !known.contains(&Culprit::Budget((*key).clone()));
+    let Evidence { cases, doubted, .. } = evidence;
+    let describe = |Doubted { culprit, found, trial, is_examined }: &Doubted<'_>| {
+        let conditions =
+            if *is_examined { conditions(simulator, writer.pool, trial, found) } else { Vec::new() };
+        let (phrases, remedies): (Vec<String>, Vec<_>) = conditions.into_iter().unzip();
+        let when = if phrases.is_empty() {
+            "in the worst case".to_owned()
+        } else {
+            format!("if {}", phrases.join(", and "))
+        };
+        doubt(writer, culprit, found, &when, remedies.into_iter().flatten())
+    };
+    let mut problems: Vec<PoolProblem> = doubted.iter().map(describe).collect();
+    let known = cases.causes();
+    let is_new = |key: &&BudgetKey| !known.contains_key(&Culprit::Budget((*key).clone()));
     problems.extend(cases.shrinking.iter().filter(is_new).map(of_shrinking));
     let preempted: BTreeSet<&BudgetKey> = cases.courses().flat_map(|course| &course.preempted).collect();
     problems.extend(preempted.into_iter().map(|key| {
@@ -129,35 +117,6 @@ fn doubt(
     let summary = format!("{object} {verb} {}, {when}", held(found));
     let message = more.into_iter().fold(error.message.clone(), Message::with);
     PoolProblem::new(object, Problem { severity: ProblemSeverity::Warning, summary, message, ..error })
-}
-
-/// Takes each assumption out of a trial that the culprit does not need.
-fn reduce<'q>(
-    simulator: &mut Simulator<'_>,
-    pool: &Pool<'q>,
-    culprit: &Culprit,
-    least: &mut (Trial<'q>, Found),
-) {
-    let doubts = least.0.case.doubts.iter().filter(|doubt| *doubt != Doubt::Order).collect::<Vec<_>>();
-    let mut attempt = |change: &dyn Fn(&mut Trial<'q>)| {
-        let mut trial = least.0.clone();
-        change(&mut trial);
-        let is_same = (&trial.case, trial.at_once, trial.order.is_some())
-            == (&least.0.case, least.0.at_once, least.0.order.is_some());
-        let course =
-            (!is_same).then(|| simulator.run(pool, &trial, &[], &|causes| causes.contains_key(culprit)).ok());
-        if let Some(found) = course.flatten().and_then(|mut course| course.causes.remove(culprit)) {
-            *least = (trial, found);
-        }
-    };
-    for doubt in doubts {
-        attempt(&|trial| trial.case.doubts = trial.case.doubts.without(doubt));
-    }
-    attempt(&|trial| {
-        (trial.order, trial.watched, trial.case.doubts) =
-            (None, None, trial.case.doubts.without(Doubt::Order));
-    });
-    attempt(&|trial| trial.at_once = pool.at_once);
 }
 
 fn pod_of(cause: &Cause) -> Option<&Pod> {

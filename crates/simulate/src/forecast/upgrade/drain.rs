@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::cluster::Pod;
+use crate::cluster::{Pod, Text};
 use crate::simulate::World;
 
 pub const RETRY: i64 = 5;
@@ -17,33 +17,44 @@ pub struct Drain {
     pub left: Vec<Arc<Pod>>,
     /// The time from which its retries count. In the worst case all drains try at once, so that the order alone decides.
     rhythm: i64,
-    /// The version of the cluster after the last requests. The same cluster would give the same answers.
-    tried_at: Option<u64>,
+    node: Text,
+    has_tried: bool,
 }
 
 impl Drain {
-    pub fn begin(world: &World, node: &str, now: i64, timeout: i64, is_in_step: bool) -> Self {
-        let rhythm = if is_in_step { 0 } else { now };
-        let pods = world.pods_to_evict(node);
-        Self { began: now, deadline: now + timeout, left: pods.clone(), pods, rhythm, tried_at: None }
+    pub fn begin(node: &Text, pods: Vec<Arc<Pod>>, now: i64, timeout: i64, is_in_step: bool) -> Self {
+        let (node, rhythm) = (node.clone(), if is_in_step { 0 } else { now });
+        Self { began: now, deadline: now + timeout, left: pods.clone(), pods, rhythm, node, has_tried: false }
     }
 
     /// Forgets the pods that are gone, and sends the evictions that are due.
     pub fn advance(&mut self, world: &mut World, now: i64) {
-        let present = self.left.iter().filter_map(|pod| world.store().pod_of(&pod.key(), &pod.uid));
-        self.left = present.cloned().collect();
+        if self.is_idle(world) {
+            return;
+        }
+        self.left.retain_mut(|pod| {
+            world.store().pod_of(&pod.key(), &pod.uid).map(|present| pod.clone_from(present)).is_some()
+        });
         if (now - self.rhythm) % RETRY != 0 {
             return;
         }
         for pod in self.left.iter().filter(|pod| !pod.terminating()) {
             world.evict(pod);
         }
-        self.tried_at = Some(world.store().version());
+        world.rest_drain(&self.node);
+        self.has_tried = true;
     }
 
     /// Returns the next time at which the drain does something, although no pod changes.
     pub fn next_step(&self, world: &World, now: i64) -> i64 {
-        let may_succeed = self.tried_at != Some(world.store().version());
-        if may_succeed { self.deadline.min(now + RETRY - (now - self.rhythm) % RETRY) } else { self.deadline }
+        if self.is_idle(world) {
+            self.deadline
+        } else {
+            self.deadline.min(now + RETRY - (now - self.rhythm) % RETRY)
+        }
+    }
+
+    fn is_idle(&self, world: &World) -> bool {
+        self.has_tried && world.is_drain_idle(&self.node)
     }
 }

@@ -71,7 +71,7 @@ pub fn run(run: &mut Run<'_>) -> Result<(), Limit> {
 /// Records the nodes that Karpenter has never taken, and why.
 fn leave_the_rest(run: &mut Run<'_>) {
     let drained: BTreeSet<String> = run.course.nodes.iter().map(|node| node.name.clone()).collect();
-    for node in run.pool.nodes.iter().filter(|node| !drained.contains(&*node.name)) {
+    for node in run.order().iter().filter(|node| !drained.contains(&*node.name)) {
         causes::of_untouched(&mut run.course.causes, run.before, run.world, &node.name);
         let (name, result) = (node.name.to_string(), NodeResult::Untouched);
         run.course.nodes.push(NodeUpgrade { name, result, starts_after: None, ends_after: None });

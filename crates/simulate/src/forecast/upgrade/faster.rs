@@ -1,23 +1,22 @@
-//! Finds the number with which a slow budget lets its pods go in time. Each number is simulated in all cases before it is advised.
+//! Finds the number with which a slow budget lets its pods go in time.
 //!
-//! A drain that has moved 2 of 8 pods suggests four times the allowance. If that works, a bisection looks for a smaller one.
+//! A drain that has moved 2 of 8 pods suggests four times the allowance. If that works, a bisection looks for a smaller one. Each budget
+//! does that in its own worst trial, and whole upgrades then confirm all numbers together.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::sync::Arc;
-
-use jiff::Timestamp;
 
 use super::cases::Cases;
-use super::causes::{Cause, Causes, Culprit, Slow};
-use super::pool::Pool;
-use super::simulator::Simulator;
+use super::causes::{Cause, Culprit, Slow};
+use super::course::{Course, Trial};
+use super::simulator::PoolTrials;
 use crate::api::words::number;
 use crate::budget;
-use crate::cluster::{BudgetKey, Cluster, Pdb};
+use crate::cluster::{BudgetKey, Pdb};
 use crate::forecast::Unavailable;
 
-/// How many trials the search takes at most. Each tries all slow budgets together.
-const MAX_TRIALS: usize = 7;
+/// How many numbers a search tries at most, alone and then together.
+const MAX_NUMBERS: usize = 7;
 
 /// A change with which no drain waits too long for a budget.
 pub struct Faster {
@@ -29,6 +28,7 @@ pub struct Faster {
 }
 
 /// What is known about how many pods of a budget must be able to go at once.
+#[derive(Clone)]
 struct Search<'c> {
     budget: &'c Pdb,
     present: Unavailable,
@@ -36,72 +36,97 @@ struct Search<'c> {
     enough: Option<i32>,
     /// The number of the next trial.
     next: i32,
+    /// The longest drain of its own trial, with the last number that was enough.
+    longest_drain: Option<i64>,
 }
 
 /// Returns the changes that have worked. The budget of an operator stays as it is.
-pub fn search(simulator: &mut Simulator<'_>, pool: &Pool<'_>, first: &Causes) -> BTreeMap<BudgetKey, Faster> {
-    let (cluster, now) = (Arc::clone(&simulator.before), simulator.question.now);
-    let mut searches: BTreeMap<BudgetKey, Search<'_>> = BTreeMap::new();
-    let mut has_news = add_slow_budgets(&mut searches, &cluster, now, first);
-    let mut best = BTreeMap::new();
-    for _ in 0..MAX_TRIALS {
-        if !has_news {
-            break;
-        }
-        let (mut budgets, mut changes) = (Vec::new(), BTreeMap::new());
-        for (key, search) in &searches {
-            budgets.push(search.present.allow(search.budget, search.next).1);
-            changes.insert(key.clone(), search.present.field(search.budget, search.next));
-        }
-        let Ok(trial) = Cases::of(simulator, pool, &budgets) else { break };
-        let causes = trial.causes();
-        changes.retain(|key, _| {
-            !causes.contains_key(&Culprit::Budget(key.clone())) && !trial.untried.contains(key)
-        });
-        // Of two trials that help as many budgets, the later one has the smaller numbers.
-        if changes.len() >= best.len() {
-            let nodes = trial.courses().flat_map(|course| &course.nodes);
-            let drains = nodes.filter_map(|node| Some(node.ends_after? - node.starts_after?));
-            let longest_drain =
-                if causes.is_empty() && trial.untried.is_empty() { drains.max() } else { None };
-            let faster = |(key, (field, value))| (key, Faster { field, value, longest_drain });
-            best = changes.into_iter().map(faster).collect();
+pub fn search(trials: &PoolTrials<'_>, cases: &Cases<'_>) -> BTreeMap<BudgetKey, Faster> {
+    let causes = cases.causes();
+    let slow: Vec<Search<'_>> =
+        causes.iter().filter_map(|(culprit, found)| Search::of(trials, culprit, &found.cause)).collect();
+    // The upgrades in which most of these budgets have failed are repeated.
+    let mut whole = Vec::from_iter(cases.worst.iter().filter(|(trial, _)| trial.is_whole()));
+    whole.sort_by_cached_key(|(_, course)| {
+        Reverse(slow.iter().filter_map(|search| search.cause_in(course)).count())
+    });
+    whole.truncate((trials.spare() / MAX_NUMBERS).max(1));
+    let begun = trials.simulator.workers.map(&slow, |search| match cases.own.get(&search.budget.key()) {
+        Some(trial) => search.clone().alone(trials, trial.as_ref()?),
+        None => whole.iter().any(|(_, course)| search.cause_in(course).is_some()).then(|| search.clone()),
+    });
+    let mut searches: Vec<Search<'_>> = begun.into_iter().flatten().collect();
+    let has_other_cause = searches.len() < causes.len() || !cases.untried.is_empty();
+    let whole: Vec<Trial<'_>> = whole.into_iter().map(|(trial, _)| trial.clone()).collect();
+
+    let (mut best, mut has_news) = (BTreeMap::new(), !searches.is_empty());
+    for _ in 0..trials.spare().clamp(2, MAX_NUMBERS) {
+        let budgets: Vec<Pdb> = searches.iter().map(Search::changed).collect();
+        let Some(Ok(courses)) = has_news.then(|| trials.run_all(&whole, &budgets)) else { break };
+        let cause_of = |search: &Search<'_>| courses.iter().find_map(|course| search.cause_in(course));
+        let helped: Vec<&Search<'_>> = searches.iter().filter(|search| cause_of(search).is_none()).collect();
+        // Of two attempts that help as many budgets, the later one has the smaller numbers.
+        if helped.len() >= best.len() {
+            let drains =
+                courses.iter().map(Course::longest_drain).chain(helped.iter().map(|it| it.longest_drain));
+            let succeeds = !has_other_cause && courses.iter().all(|course| course.causes.is_empty());
+            let longest_drain = drains.max().flatten().filter(|_| succeeds);
+            let faster = |search: &Search<'_>| {
+                let (field, value) = search.present.field(search.budget, search.next);
+                (search.budget.key(), Faster { field, value, longest_drain })
+            };
+            best = helped.into_iter().map(faster).collect();
         }
         has_news = false;
-        for (key, search) in &mut searches {
-            has_news |= search.learn(causes.get(&Culprit::Budget(key.clone())).map(|of| &of.cause));
+        for search in &mut searches {
+            has_news |= search.learn(cause_of(search));
         }
-        has_news |= add_slow_budgets(&mut searches, &cluster, now, &causes);
     }
     best
 }
 
-/// Begins a search for each slow budget that has none, and that could allow more. Returns whether there was one.
-fn add_slow_budgets<'c>(
-    searches: &mut BTreeMap<BudgetKey, Search<'c>>,
-    cluster: &'c Cluster,
-    now: Timestamp,
-    causes: &Causes,
-) -> bool {
-    let known = searches.len();
-    for (culprit, found) in causes {
-        if let (Culprit::Budget(key), Cause::Slow(_)) = (culprit, &found.cause)
-            && !searches.contains_key(key)
-            && let Some(budget) = cluster.budget(key)
-            && !budget::seems_operated(cluster, budget)
-            && let Some(present) = Unavailable::of(cluster, budget, now)
-        {
-            let allowed = present.allowed;
-            let mut search = Search { budget, present, too_few: allowed, enough: None, next: allowed };
-            if search.learn(Some(&found.cause)) {
-                searches.insert(key.clone(), search);
+impl<'c> Search<'c> {
+    /// Returns `None` unless the culprit is a slow budget that could allow more.
+    fn of(trials: &PoolTrials<'c>, culprit: &Culprit, cause: &Cause) -> Option<Self> {
+        let (Culprit::Budget(key), Cause::Slow(_)) = (culprit, cause) else { return None };
+        let budget =
+            trials.cluster.budget(key).filter(|budget| !budget::seems_operated(trials.cluster, budget))?;
+        let present = Unavailable::of(trials.cluster, budget, trials.simulator.question.now)?;
+        let mut search = Self {
+            budget,
+            present,
+            too_few: present.allowed,
+            enough: None,
+            next: present.allowed,
+            longest_drain: None,
+        };
+        search.learn(Some(cause)).then_some(search)
+    }
+
+    fn changed(&self) -> Pdb {
+        self.present.allow(self.budget, self.next).1
+    }
+
+    fn cause_in<'k>(&self, course: &'k Course) -> Option<&'k Cause> {
+        course.causes.get(&Culprit::Budget(self.budget.key())).map(|found| &found.cause)
+    }
+
+    /// Finds the smallest number with which the budget passes its own trial, and goes on with that one.
+    fn alone(mut self, trials: &PoolTrials<'_>, trial: &Trial<'_>) -> Option<Self> {
+        for _ in 0..MAX_NUMBERS {
+            let course = trials.run(trial, &[self.changed()], &|_| false).ok()?;
+            let cause = self.cause_in(&course);
+            if cause.is_none() {
+                self.longest_drain = course.longest_drain();
+            }
+            if !self.learn(cause) {
+                break;
             }
         }
+        let next = self.enough?;
+        Some(Self { too_few: next - 1, enough: None, next, ..self })
     }
-    searches.len() > known
-}
 
-impl Search<'_> {
     /// Takes in what has held the budget's pods in a trial, and chooses the next number. Returns whether that is another one.
     fn learn(&mut self, cause: Option<&Cause>) -> bool {
         let tried = self.next;

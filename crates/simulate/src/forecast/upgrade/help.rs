@@ -1,13 +1,16 @@
-//! What `kubectl drainplan unblock` would change about an upgrade. All cases are simulated again with it, before it is advised.
+//! The forecast of one pool, and what `kubectl drainplan unblock` would change about it. The cases are simulated again with it, before it
+//! is advised.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
+use super::evidence::Evidence;
 use super::losses::LocalVolumes;
 use super::objects::PoolProblem;
 use super::pool::Pool;
 use super::providers::Provider;
 use super::report::{HelpedUpgrade, PoolForecast};
-use super::simulator::Simulator;
+use super::simulator::{PoolTrials, Simulator};
 use super::{impact, verdict};
 use crate::api::{Command, Remedy};
 use crate::cluster::{BudgetKey, Text};
@@ -15,16 +18,22 @@ use crate::explain::{Clock, Explainer, Need, Thresholds, policy_of_helper};
 use crate::forecast::limits::Limit;
 use crate::forecast::{Verdict, span};
 use crate::memory::Memory;
-use crate::planner::{HelpedWorkload, Helper, NO_DELETION_IN_SERVICE, Namespaces, preview_moves, remedies};
+use crate::planner::{HelpedWorkload, Helper, NO_DELETION_IN_SERVICE, preview_moves, remedies};
 
 /// Returns the forecast of a pool, and how many nodes an autoscaler is expected to add.
 pub fn of_pool(
-    simulator: &mut Simulator<'_>,
+    simulator: &Simulator<'_>,
     pool: &Pool<'_>,
     volumes: &LocalVolumes<'_>,
 ) -> Result<(PoolForecast, usize), Limit> {
     let question = simulator.question;
-    let (mut alone, new_nodes) = verdict::of_pool(simulator, pool, volumes)?;
+    let unknown = verdict::unknown(question, pool, volumes);
+    if pool.settings.as_ref().is_some_and(|settings| settings.strategy.is_err()) {
+        return Ok((unknown, 0));
+    }
+    let mut trials = PoolTrials::new(simulator, pool);
+    let evidence = Evidence::of(&trials)?.explained(&trials);
+    let (mut alone, new_nodes) = verdict::of_pool(&trials, &evidence, unknown.clone());
     let held = held_budgets(simulator, &alone);
     if held.is_empty() || !pool.strategy.drains() {
         return Ok((alone, new_nodes));
@@ -38,15 +47,14 @@ pub fn of_pool(
         return Ok((alone, new_nodes));
     }
 
-    // The other namespaces need no help, and would only cost time.
-    let namespaces = Namespaces::Named(workloads.iter().map(|workload| workload.namespace.clone()).collect());
-    simulator.helper = Some(Helper { namespaces, ..helper });
-    let helped = verdict::of_pool(simulator, pool, volumes);
-    simulator.helper = None;
-    let (mut helped, new_nodes_with_help) = match helped {
-        Err(_) if !question.changes.unblocks => return Ok((alone, new_nodes)),
-        helped => helped?,
+    trials.helper = Some((helper, Arc::new(workloads.iter().flat_map(keys).collect())));
+    // Without `--unblock`, only the verdict and the culprits of these trials are shown.
+    let evidence = match Evidence::of(&trials) {
+        evidence if question.changes.unblocks => evidence?.explained(&trials),
+        Ok(evidence) => evidence,
+        Err(_) => return Ok((alone, new_nodes)),
     };
+    let (mut helped, new_nodes_with_help) = verdict::of_pool(&trials, &evidence, unknown);
     helped
         .problems
         .extend(workloads.iter().filter_map(|it| impact::of_restart(it).or_else(|| impact::of_move(it))));

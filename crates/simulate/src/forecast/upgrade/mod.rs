@@ -27,6 +27,7 @@ mod document;
 mod doubts;
 mod drain;
 mod drift;
+mod evidence;
 mod faster;
 mod help;
 mod holds;
@@ -67,11 +68,10 @@ use pool::Pool;
 pub use pool::{Changes, UpgradeQuestion};
 pub use providers::Provider;
 pub use report::{
-    AssumedUpgrade, Excuse, HelpedUpgrade, NodeResult, NodeUpgrade, PoolForecast, UpgradeForecast,
+    AssumedUpgrade, Effort, Excuse, HelpedUpgrade, NodeResult, NodeUpgrade, PoolForecast, UpgradeForecast,
     UpgradeInputs,
 };
 use simulator::Simulator;
-use strategies::Planned;
 pub use strategies::{Choice, PoolFileError, PoolSettings, chosen, read_pools};
 
 /// Why there is no forecast of an upgrade.
@@ -90,28 +90,19 @@ pub enum NoUpgradeForecast {
 /// Answers how the next upgrade of each pool would go. Each pool is upgraded alone, on the cluster as it is now.
 pub fn forecast(
     question: &UpgradeQuestion,
-    workers: &impl Workers,
+    workers: &dyn Workers,
 ) -> Result<UpgradeForecast, NoUpgradeForecast> {
     let pools = question.pools();
-    if pools.is_empty() {
-        return Err(NoUpgradeForecast::NoPool);
-    }
+    let first = pools.first().ok_or(NoUpgradeForecast::NoPool)?;
     let empty = pools_without_nodes(question, &pools)?;
     let volumes = LocalVolumes::of(&question.cluster);
-    // Each worker copies the cluster once.
-    let shares: Vec<&[Pool<'_>]> = pools.chunks(pools.len().div_ceil(workers.count().max(1))).collect();
-    let answers = workers.map(&shares, |pools| {
-        let beyond = |pool: Option<&Pool<'_>>, limit| NoUpgradeForecast::BeyondLimit {
-            pool: pool.map_or_default(|pool| pool.name.to_owned()),
-            limit,
-        };
-        let mut simulator = Simulator::new(question, pools).map_err(|limit| beyond(pools.first(), limit))?;
-        let answer =
-            |pool| help::of_pool(&mut simulator, pool, &volumes).map_err(|limit| beyond(Some(pool), limit));
-        pools.iter().map(answer).collect::<Result<Vec<_>, _>>()
-    });
-    let answers = answers.into_iter().collect::<Result<Vec<_>, _>>()?;
-    let (answers, autoscaled): (Vec<PoolForecast>, Vec<usize>) = answers.into_iter().flatten().unzip();
+    let beyond =
+        |pool: &Pool<'_>, limit| NoUpgradeForecast::BeyondLimit { pool: pool.name.to_owned(), limit };
+    let simulator = Simulator::new(question, &pools, workers).map_err(|limit| beyond(first, limit))?;
+    let answers = workers
+        .map(&pools, |pool| help::of_pool(&simulator, pool, &volumes).map_err(|limit| beyond(pool, limit)));
+    let (answers, autoscaled): (Vec<PoolForecast>, Vec<usize>) =
+        answers.into_iter().collect::<Result<_, _>>()?;
     let mut not_checked = Vec::from_iter(empty);
     not_checked.extend(unknown_nodes(question, &pools));
     not_checked.extend(gaps::of_pods(&question.cluster, pools.iter().flat_map(|pool| &pool.nodes).copied()));
@@ -125,6 +116,7 @@ pub fn forecast(
         pools: answers,
         not_checked,
         absent_kinds: unread::absent_kinds(&question.cluster),
+        effort: simulator.effort(),
     };
     forecast.sum_up();
     Ok(forecast)
@@ -140,17 +132,15 @@ fn pools_without_nodes<'q>(
     let labelled = labelled.filter(|(of, _)| question.provider.is_none_or(|named| named == *of));
     let present: BTreeSet<(Provider, &str)> =
         labelled.chain(pools.iter().map(|pool| (pool.provider, pool.name))).collect();
+    let existing = question.settings.iter().filter(|pool| pool.exists());
     let (matched, empty): (Vec<_>, Vec<_>) =
-        question.settings.iter().partition(|pool| present.contains(&(pool.provider, &*pool.name)));
-    let names_of = |pools: &[&'q PoolSettings]| {
-        Vec::from_iter(pools.iter().map(|pool| &*pool.name).collect::<BTreeSet<_>>())
-    };
-    if !question.settings.is_empty() && matched.iter().all(|pool| pool.planned == Some(Planned::Creates)) {
-        return Err(NoUpgradeForecast::OtherCluster(list(&names_of(&[matched, empty].concat()))));
-    }
-    let names = names_of(&empty);
+        existing.partition(|pool| present.contains(&(pool.provider, &*pool.name)));
+    let names = Vec::from_iter(empty.iter().map(|pool| &*pool.name).collect::<BTreeSet<_>>());
     if names.is_empty() {
         return Ok(None);
+    }
+    if matched.is_empty() {
+        return Err(NoUpgradeForecast::OtherCluster(list(&names)));
     }
     let are = plural(names.len(), "has no node, and is", "have no node, and are");
     let message =

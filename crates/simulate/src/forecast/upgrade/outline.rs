@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::objects::PoolProblem;
+use super::objects::{ObjectName, PoolProblem};
 use super::report::{Excuse, PoolForecast, UpgradeForecast};
 use super::strategies;
 use crate::api::words::{count, list, plural};
@@ -10,7 +10,7 @@ use crate::api::{ImpactKind, Message, Problem};
 use crate::forecast::{Verdict, describe_absent, span};
 
 /// Problems, each with the first pool that has it.
-pub type Listed<'r> = Vec<(&'r PoolForecast, &'r PoolProblem)>;
+pub type Listed<'r> = Vec<(&'r PoolForecast, PoolProblem)>;
 
 /// The problems of all pools.
 pub struct Outline<'r> {
@@ -65,10 +65,15 @@ impl UpgradeForecast {
             let mut told = BTreeSet::new();
             let pools = self.pools.iter().filter(|pool| has_all_pools || pool.is_upgraded());
             let all = pools.flat_map(|pool| list(pool).iter().map(move |problem| (pool, problem)));
-            all.filter(|(_, problem)| told.insert(problem.problem.identity())).collect()
+            all.filter(|(_, problem)| told.insert(problem.problem.identity()))
+                .map(|(pool, it)| (pool, it.clone()))
+                .collect()
         };
-        let (errors, costs) = listed(|pool| &pool.problems).into_iter().partition(|(_, it)| it.is_error());
-        Outline { errors, costs, doubts: listed(|pool| &pool.doubts), unread: listed(|pool| &pool.unread) }
+        let (errors, costs): (Listed<'_>, _) =
+            listed(|pool| &pool.problems).into_iter().partition(|(_, it)| it.is_error());
+        let causes = once_for_each_budget([errors, listed(|pool| &pool.doubts)].concat());
+        let (errors, doubts) = causes.into_iter().partition(|(_, it)| it.is_error());
+        Outline { errors, costs, doubts, unread: listed(|pool| &pool.unread) }
     }
 
     /// Returns the sentences about accepted findings, and about what was not checked.
@@ -107,6 +112,39 @@ impl UpgradeForecast {
         let general = "New pods start as fast as the old ones, nobody deploys, and no webhook or policy refuses a request that it gets.";
         of_pools.chain([general.to_owned()]).chain(describe_absent(&self.absent_kinds)).collect()
     }
+}
+
+/// Tells a PDB that holds several pools for the same reason once, and names the other pools.
+fn once_for_each_budget(causes: Listed<'_>) -> Listed<'_> {
+    let mut others: BTreeMap<(ObjectName, String), [BTreeSet<&str>; 2]> = BTreeMap::new();
+    let mut firsts = Vec::new();
+    for (pool, problem) in causes {
+        let key = (problem.object.clone(), problem.reason.clone());
+        match others.get_mut(&key).filter(|_| problem.object.budget().is_some()) {
+            Some([holds, may_hold]) => {
+                _ = if problem.is_error() { holds } else { may_hold }.insert(&pool.name)
+            }
+            None => {
+                others.insert(key, Default::default());
+                firsts.push((pool, problem));
+            }
+        }
+    }
+    for (own, first) in &mut firsts {
+        let pools = others.remove(&(first.object.clone(), first.reason.clone())).unwrap_or_default();
+        for (verb, mut pools) in ["also holds", "may also hold"].into_iter().zip(pools) {
+            pools.remove(own.name.as_str());
+            let sentence = format!(
+                "It {verb} {} {}.",
+                plural(pools.len(), "pool", "pools"),
+                list(&Vec::from_iter(&pools))
+            );
+            if !pools.is_empty() {
+                first.problem.message.add_sentence(&sentence);
+            }
+        }
+    }
+    firsts
 }
 
 /// Counts the pools by their results.
@@ -189,7 +227,7 @@ impl PoolForecast {
 #[must_use]
 pub fn together(problems: &Listed<'_>) -> Vec<Problem> {
     let is_pause = |it: &&PoolProblem| it.shared.as_ref().is_some_and(|shared| shared.is_pause);
-    let (pauses, others): (Vec<_>, Vec<_>) = problems.iter().map(|(_, it)| *it).partition(is_pause);
+    let (pauses, others): (Vec<_>, Vec<_>) = problems.iter().map(|(_, it)| it).partition(is_pause);
     let (empty_dirs, others): (Vec<_>, Vec<_>) =
         others.into_iter().partition(|it| it.has(ImpactKind::DataDeleted));
     let mut groups: Vec<Vec<&PoolProblem>> = Vec::new();

@@ -69,6 +69,12 @@ pub struct Pool<'q> {
     pub strategy: Strategy,
     /// What a file says about it.
     pub settings: Option<PoolSettings>,
+    /// Whether a plan of Terraform leaves its nodes alone.
+    pub is_kept: bool,
+    /// After so many seconds Terraform gives up its upgrade.
+    pub patience: Option<i64>,
+    /// What the simulation leaves out.
+    pub gaps: Vec<String>,
     /// By name.
     pub nodes: Vec<&'q Arc<Node>>,
     /// The same with those that are not selected. The newest of them shows what new nodes are like.
@@ -126,7 +132,17 @@ impl UpgradeQuestion {
         let bounded = |number: usize| number.min(strategy.most_at_once).min(nodes.len()).max(1);
         let at_once = bounded(of_budgets.or(strategy.at_once.rounded_up(nodes.len())).unwrap_or(1));
         let common = strategy.common_percent.map_or(0, |(percent, _)| (nodes.len() * percent).div_ceil(100));
+        let is_own = |it: &&PoolSettings| it.provider == provider || provider == Provider::Karpenter;
+        let cluster =
+            self.settings.iter().filter(is_own).find(|it| it.planned == Some(Planned::ChangesCluster));
+        let change = settings.as_ref().filter(|it| it.planned == Some(Planned::Replaces)).or(cluster);
+        let unknown = settings.iter().filter_map(|it| it.strategy.as_ref().err());
+        let gaps: BTreeSet<&String> =
+            unknown.chain(settings.iter().chain(cluster).flat_map(|it| &it.gaps)).collect();
         Pool {
+            is_kept: change.is_none() && self.settings.iter().any(|it| it.planned.is_some()),
+            patience: change.filter(|_| provider != Provider::Karpenter).and_then(|it| it.patience),
+            gaps: gaps.into_iter().cloned().collect(),
             name,
             provider,
             at_once,
@@ -142,17 +158,15 @@ impl UpgradeQuestion {
 
     /// Returns what the files say about a pool. A plan counts before a state, and a change before none.
     fn settings_of(&self, provider: Provider, name: &str, nodes: usize) -> Option<PoolSettings> {
-        let all = self
-            .settings
-            .iter()
-            .filter(|it| it.provider == provider && it.name == name && it.planned != Some(Planned::Creates));
+        let all = self.settings.iter().filter(|it| it.provider == provider && it.name == name && it.exists());
         let mut settings = all.clone().max_by_key(|it| it.planned)?.clone();
         if all.clone().any(|other| other.planned == settings.planned && other.strategy != settings.strategy) {
             settings.strategy = Err(
                 "the files have several pools with this name; name only those of this cluster".to_owned(),
             );
         }
-        settings.gaps = all.flat_map(|it| it.gaps.clone()).collect::<BTreeSet<_>>().into_iter().collect();
+        settings.sickness = all.clone().find_map(|it| it.sickness.clone());
+        settings.gaps = all.flat_map(|it| it.gaps.clone()).collect();
         if settings.most_nodes.is_some_and(|most| most < nodes)
             && !settings.gaps.iter().any(|gap| gap == SHRINKS)
         {

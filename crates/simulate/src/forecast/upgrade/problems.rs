@@ -26,7 +26,7 @@ pub struct Writer<'w> {
     pub cluster: &'w Cluster,
     pub now: Timestamp,
     pub pool: &'w Pool<'w>,
-    pub faster: BTreeMap<BudgetKey, Faster>,
+    pub faster: &'w BTreeMap<BudgetKey, Faster>,
     /// Whether replacements start first.
     pub is_helped: bool,
 }

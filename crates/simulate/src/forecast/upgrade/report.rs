@@ -28,6 +28,25 @@ pub struct UpgradeForecast {
     pub not_checked: Vec<NotChecked>,
     /// The kinds of which the files have no object. The cluster is taken to have none either.
     pub absent_kinds: Vec<&'static str>,
+    pub effort: Effort,
+}
+
+/// What a forecast has cost. It is the same on each machine.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Effort {
+    pub simulations: u64,
+    /// Those of all nodes of a pool.
+    pub whole_simulations: u64,
+    pub events: u64,
+}
+
+impl Effort {
+    pub(super) fn add(&mut self, is_whole: bool, events: u64) {
+        self.simulations += 1;
+        self.whole_simulations += u64::from(is_whole);
+        self.events += events;
+    }
 }
 
 /// What a forecast was made from, for a reader who has not made it.

@@ -12,7 +12,7 @@ use super::providers::Provider;
 use crate::api::words::list;
 use crate::api::{Message, Outlook, PodPolicy, Problem, ProblemSeverity, Reason, Remedy, Surge};
 use crate::cluster::{BudgetKey, Cluster, Pod};
-use crate::forecast::{minimum, new_machines};
+use crate::forecast::{minimum, new_machines, span};
 use crate::other_drains::policy_of_any_drainer;
 use crate::planner::remedies;
 
@@ -27,10 +27,37 @@ pub fn of_pool(writer: &Writer<'_>, named: &[&PoolProblem]) -> Vec<PoolProblem> 
     }
     problems.retain(|problem| named.iter().all(|other| other.object != problem.object));
     problems.extend(returning_pods(cluster, pool, &moving));
-    let of_nodes = unready_nodes(cluster, pool, &moving).into_iter();
+    let of_nodes = unready_nodes(cluster, pool, &moving).into_iter().chain(sick_pool(pool));
     let of_nodes = of_nodes.chain(new_machines::risks(cluster, &pool.nodes, writer.now));
     problems.extend(of_nodes.map(|problem| PoolProblem::of_pool(pool.name, problem)));
     problems
+}
+
+fn sick_pool(pool: &Pool<'_>) -> Option<Problem> {
+    let health = pool.settings.as_ref()?.sickness.as_ref()?;
+    let text = format!(
+        "Pool {} may get no working nodes, because {} reports “{health}”",
+        pool.name,
+        pool.provider.name()
+    );
+    let message = Message::from(text).with(Remedy::other("repair the pool before the upgrade"));
+    Some(Problem::warning("PoolUnhealthy", message).about([pool.name.to_owned()]))
+}
+
+/// Returns the risk that Terraform gives up an upgrade that takes so many seconds.
+pub fn of_terraform(pool: &Pool<'_>, seconds: i64) -> Option<PoolProblem> {
+    let patience = pool.patience.filter(|patience| *patience < seconds)?;
+    let text = format!(
+        "Terraform gives up after {}, and the upgrade of pool {} may take {}",
+        span(patience),
+        pool.name,
+        span(seconds)
+    );
+    let remedy =
+        Remedy::other(format!("give its resource timeouts {{ update = \"{}h\" }}", seconds / 3600 + 2));
+    let problem =
+        Problem::warning("TerraformTimeout", Message::from(text).with(remedy)).about([pool.name.to_owned()]);
+    Some(PoolProblem::of_pool(pool.name, problem))
 }
 
 fn returning_pods(cluster: &Cluster, pool: &Pool<'_>, moving: &[&Arc<Pod>]) -> Vec<PoolProblem> {

@@ -74,8 +74,10 @@ impl Upgrade<'_, '_> {
     /// Adds the nodes that come before the first drain.
     fn prepare(&mut self) -> Result<(), Limit> {
         let Run { pool, trial, .. } = *self.cloud.run;
-        for (number, old) in
-            pool.first_new_nodes(trial.at_once, trial.order.as_deref()).into_iter().enumerate()
+        for (number, old) in pool
+            .first_new_nodes(trial.at_once.min(self.waiting.len()), trial.order.as_deref())
+            .into_iter()
+            .enumerate()
         {
             let name: Text = format!("(additional node {})", number + 1).into();
             if self.new_nodes == NewNodes::Temporary {
@@ -145,6 +147,9 @@ impl Upgrade<'_, '_> {
             Stage::Draining(drain) => {
                 if self.cloud.advance_drain(&slot.node.name, drain) {
                     return Some(slot);
+                }
+                if self.cloud.run.trial.only.is_some() {
+                    return None;
                 }
                 if matches!(strategy.at_limit, AtLimit::Quarantines { .. }) && !drain.left.is_empty() {
                     Stage::Returning(self.cloud.order_replacement(&slot.node))

@@ -10,16 +10,12 @@ use std::sync::Arc;
 use super::course::Trial;
 use super::drain::RETRY;
 use super::pool::{Pool, moving_pods, seconds};
-use super::simulator::Simulator;
+use super::simulator::{PoolTrials, Simulator};
 use super::strategy::NewNodes;
 use crate::api::words::number;
 use crate::budget;
-use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, Quota, Text, WorkloadKind};
-use crate::explain::{Clock, Explainer, Need, Thresholds};
-use crate::forecast::Unavailable;
+use crate::cluster::{BudgetKey, Cluster, Node, Pod, Quota, Text, WorkloadKind};
 use crate::forecast::minimum::Fewest;
-use crate::memory::Memory;
-use crate::planner::Helper;
 use crate::simulate::Case;
 
 /// How many budgets that are alike get a trial of their own, and so a sentence if they fail.
@@ -36,12 +32,8 @@ struct Group<'c> {
     samples: BTreeMap<Option<&'c Text>, &'c Pod>,
 }
 
-/// Budgets with the same numbers and times. If the trial of the first one passes, so would those of the others.
-pub struct Suspect<'q> {
-    pub budgets: Vec<BudgetKey>,
-    /// One for each of the first budgets.
-    pub trials: Vec<Trial<'q>>,
-}
+/// Budgets with the same numbers and times. The first ones each have a trial.
+pub type Suspect<'q> = Vec<(BudgetKey, Option<Trial<'q>>)>;
 
 impl<'c> Group<'c> {
     fn add(&mut self, place: usize, pod: &'c Pod) {
@@ -49,16 +41,6 @@ impl<'c> Group<'c> {
         self.unready.extend((!pod.ready).then_some(place));
         let sample = self.samples.entry(pod.owner.as_ref().map(|owner| &owner.uid)).or_insert(pod);
         *sample = std::cmp::max_by_key(pod, *sample, |pod| pod.grace_seconds);
-    }
-
-    /// Whether a helper would let at least one pod at a time go.
-    fn gets_help(&self, simulator: &Simulator<'_>) -> bool {
-        let (memory, clock, thresholds) =
-            (Memory::default(), Clock::new(simulator.question.now), Thresholds::default());
-        let explainer = Explainer::new(&simulator.before, &memory, &clock, &thresholds);
-        let Some(policy) = simulator.helper.as_ref().map(Helper::policy_to_delete) else { return false };
-        let is_restarted = |pod| explainer.restart_if_held(pod, &policy).is_some_and(|it| it.is_granted());
-        self.samples.values().all(|pod| explainer.gets_help(pod, Need::ExtraPod) || is_restarted(pod))
     }
 
     /// Returns for how many replacements, one after the other, a drain waits at most, if the budget has at most so many pods.
@@ -88,8 +70,7 @@ impl<'c> Group<'c> {
     /// Returns the nodes with the most pods first, and those with a broken pod last: its eviction may repair the workload.
     ///
     /// An operator that keeps its budget shut has the least choice at the very first node.
-    fn worst_trial<'q>(&self, pool: &Pool<'q>, is_shut: bool) -> Trial<'q> {
-        let mut places: Vec<usize> = (0..pool.nodes.len()).collect();
+    fn worst_trial<'q>(&self, pool: &Pool<'q>, is_shut: bool, mut places: Vec<usize>) -> Trial<'q> {
         places.sort_by_key(|place| (self.unready.contains(place), Reverse(self.counts.get(place))));
         // The fullest node inherits a wait from the one before it. Beside other drains, it is the oldest one and waits for all.
         let is_serial = !pool.has_parallel_drains();
@@ -104,7 +85,21 @@ impl<'c> Group<'c> {
             order: Some(places.into_iter().filter_map(|place| pool.nodes.get(place).copied()).collect()),
             at_once: pool.most_at_once,
             watched: Some(if is_serial { 2 } else { 1 }),
+            only: None,
         }
+    }
+
+    /// Returns the worst trial of a budget. If only time can be missing, the other nodes do not matter, and perhaps not the other pods.
+    fn own_trial<'q>(&self, pool: &Pool<'q>, key: &BudgetKey, is_shut: bool, has_room: bool) -> Trial<'q> {
+        let new_nodes = pool.strategy.new_nodes;
+        let gets_nodes = pool.strategy.adds_nodes_first() && !matches!(new_nodes, NewNodes::Pool { .. });
+        if is_shut || !self.unready.is_empty() || !(has_room && gets_nodes) {
+            return self.worst_trial(pool, is_shut, (0..pool.nodes.len()).collect());
+        }
+        let begin_together = matches!(new_nodes, NewNodes::InEachZone | NewNodes::Temporary)
+            && self.counts.len() <= pool.most_at_once;
+        let trial = self.worst_trial(pool, false, self.counts.keys().copied().collect());
+        Trial { only: begin_together.then(|| key.clone()), ..trial }
     }
 }
 
@@ -116,9 +111,9 @@ pub struct Suspects<'q> {
     pub shrinking: Vec<BudgetKey>,
 }
 
-/// Applies the bound to each budget with a pod in the pool.
-pub fn of_budgets<'q>(simulator: &Simulator<'_>, pool: &Pool<'q>, changed: &[Pdb]) -> Suspects<'q> {
-    let cluster = &*simulator.before;
+/// Applies the bound to each budget with a pod in the pool. `has_room` says whether the new pods of an owner find a node at once.
+pub fn of_budgets<'q>(trials: &PoolTrials<'q>, has_room: &dyn Fn(Option<&Text>) -> bool) -> Suspects<'q> {
+    let PoolTrials { simulator, cluster, pool, .. } = *trials;
     let mut groups: BTreeMap<BudgetKey, Group<'_>> = BTreeMap::new();
     if pool.strategy.drains() {
         for (place, pod) in moving_pods(cluster, pool) {
@@ -133,9 +128,7 @@ pub fn of_budgets<'q>(simulator: &Simulator<'_>, pool: &Pool<'q>, changed: &[Pdb
     for (key, group) in groups {
         let Some(budget) = cluster.budget(&key) else { continue };
         let status = &budget.status;
-        let trial = changed.iter().find(|budget| budget.key() == key);
-        let allowed = trial.and_then(|budget| Unavailable::of(cluster, budget, simulator.question.now));
-        let allowed = allowed.map_or(status.expected_pods - status.desired_healthy, |of| of.allowed);
+        let allowed = status.expected_pods - status.desired_healthy;
         let missing = status.expected_pods - status.current_healthy;
         let times = group.samples.values().map(|pod| turn_and_stop(simulator, pod));
         let (turn, stop) = times.fold((0, 0), |(turn, stop), its| (its.0.max(turn), its.1.max(stop)));
@@ -150,11 +143,11 @@ pub fn of_budgets<'q>(simulator: &Simulator<'_>, pool: &Pool<'q>, changed: &[Pdb
         } else {
             group.samples.values().any(|pod| budget::operator(cluster, budget, pod).is_some())
         };
-        if let Some(fewest) = Fewest::of(cluster, trial.unwrap_or(budget)).filter(|it| it.allowed < allowed) {
+        if let Some(fewest) = Fewest::of(cluster, budget).filter(|it| it.allowed < allowed) {
             // A budget that blocks at the minimum of an autoscaler has its own sentence.
             // No trial follows, so the bound is exact: of all pods of the budget, the first one does not wait.
             let first = if pool.has_parallel_drains() { turn } else { 0 };
-            let holds = if fewest.allowed > 0 || group.gets_help(simulator) {
+            let holds = if fewest.allowed > 0 || group.samples.values().all(|pod| trials.gets_help(pod)) {
                 is_near(wait(fewest.allowed.max(1), fewest.pods) - first)
             } else {
                 !fewest.is_autoscaled
@@ -168,12 +161,11 @@ pub fn of_budgets<'q>(simulator: &Simulator<'_>, pool: &Pool<'q>, changed: &[Pdb
             let own = (allowed <= 0).then(|| key.clone());
             let alike =
                 (group.unready.is_empty(), Reverse(present), own, allowed, missing, turn, stop, counts);
-            let suspect =
-                suspects.entry(alike).or_insert(Suspect { budgets: Vec::new(), trials: Vec::new() });
-            suspect.budgets.push(key);
-            suspect
-                .trials
-                .extend((suspect.trials.len() < MAX_ALIKE).then(|| group.worst_trial(pool, allowed <= 0)));
+            let suspect: &mut Suspect<'q> = suspects.entry(alike).or_default();
+            let has_room = group.samples.keys().all(|owner| has_room(*owner));
+            let trial =
+                (suspect.len() < MAX_ALIKE).then(|| group.own_trial(pool, &key, allowed <= 0, has_room));
+            suspect.push((key, trial));
         }
     }
     Suspects { tried: suspects.into_values().collect(), shrinking }
@@ -210,8 +202,8 @@ fn turn_and_stop(simulator: &Simulator<'_>, pod: &Pod) -> (i64, i64) {
 
 /// Returns a trial for each webhook whose pods are slow or guarded by a webhook, in which those pods leave one right after the other, and one for all
 /// of them together.
-pub fn of_webhooks<'q>(simulator: &Simulator<'_>, pool: &Pool<'q>) -> Vec<Trial<'q>> {
-    let cluster = &*simulator.before;
+pub fn of_webhooks<'q>(trials: &PoolTrials<'q>) -> Vec<Trial<'q>> {
+    let PoolTrials { simulator, cluster, pool, .. } = *trials;
     // The controllers that it has refused wait up to twice as long.
     let is_slow =
         |pod: &Pod| pool.strategy.timeout.is_some_and(|limit| 3 * turn_and_stop(simulator, pod).0 > limit);
@@ -237,7 +229,13 @@ pub fn of_webhooks<'q>(simulator: &Simulator<'_>, pool: &Pool<'q>) -> Vec<Trial<
         groups.extend((!group.counts.is_empty()).then_some(group));
     }
     groups.extend((groups.len() > 1).then_some(all));
-    groups.iter().map(|group| Trial { watched: None, ..group.worst_trial(pool, false) }).collect()
+    groups
+        .iter()
+        .map(|group| Trial {
+            watched: None,
+            ..group.worst_trial(pool, false, (0..pool.nodes.len()).collect())
+        })
+        .collect()
 }
 
 /// Returns the order that gives these budgets the best chance: their broken pods first, then their fullest nodes, with empty ones between.

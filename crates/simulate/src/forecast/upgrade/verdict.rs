@@ -3,48 +3,38 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::cases::{self, Cases};
 use super::course::Course;
+use super::evidence::Evidence;
 use super::losses::{LocalVolumes, deleted_empty_dirs};
 use super::objects::PoolProblem;
 use super::pool::{Pool, UpgradeQuestion};
 use super::problems::Writer;
 use super::providers::Provider;
 use super::report::{Excuse, NodeResult, NodeUpgrade, PoolForecast};
-use super::simulator::Simulator;
-use super::strategies::Planned;
+use super::simulator::PoolTrials;
 use super::strategy::AtLimit;
-use super::{assumed, doubts, faster, impact, risks};
+use super::{assumed, doubts, impact, risks};
 use crate::api::words::count;
 use crate::api::{Message, Problem, Remedy};
 use crate::cluster::Node;
-use crate::forecast::limits::Limit;
 use crate::forecast::{Verdict, span, unread};
 
 /// The reason of a setting that the forecast cannot follow.
 const SETTING_UNKNOWN: &str = "SettingUnknown";
 
-/// Simulates the cases of a pool's upgrade, and sums them up. Also returns how many nodes an autoscaler is expected to add.
+/// Sums up the trials of a pool. Also returns how many nodes an autoscaler is expected to add.
 pub fn of_pool(
-    simulator: &mut Simulator<'_>,
-    pool: &Pool<'_>,
-    volumes: &LocalVolumes<'_>,
-) -> Result<(PoolForecast, usize), Limit> {
-    let (question, cluster) = (simulator.question, Arc::clone(&simulator.before));
-    let mut unknown = unknown(question, pool);
-    if pool.settings.as_ref().is_some_and(|settings| settings.strategy.is_err()) {
-        unknown.problems = volumes.problems(&cluster, pool, question.now);
-        return Ok((unknown, 0));
-    }
-    let cases = Cases::of(simulator, pool, &[])?;
-    let is_expected_good = cases.expected.result() == Verdict::Succeeds;
-    let best = if is_expected_good { None } else { cases::best(simulator, pool, &cases.expected)? };
+    trials: &PoolTrials<'_>,
+    evidence: &Evidence<'_>,
+    unknown: PoolForecast,
+) -> (PoolForecast, usize) {
+    let (PoolTrials { simulator, cluster, pool, .. }, Evidence { cases, best, faster, .. }) =
+        (trials, evidence);
+    let now = simulator.question.now;
     let course = best.as_ref().map_or(&cases.expected, |(_, course)| course);
-    let faster = faster::search(simulator, pool, &cases.causes());
-    let writer =
-        Writer { cluster: &cluster, now: question.now, pool, faster, is_helped: simulator.helper.is_some() };
+    let writer = Writer { cluster, now, pool, faster, is_helped: trials.helper.is_some() };
 
-    let mut problems = volumes.problems(&cluster, pool, question.now);
+    let mut problems = unknown.problems;
     let is_deleted = |node: &&NodeUpgrade| matches!(node.result, NodeResult::Replaced | NodeResult::Forced);
     let with_data = course
         .nodes
@@ -53,14 +43,17 @@ pub fn of_pool(
         .filter(|node| problems.iter().any(|it| it.is_on(&node.name)))
         .count();
     problems.extend(errors(&writer, course));
-    let mut doubts = best.as_ref().map_or_default(|best| doubts::of_expected_case(&writer, &cases, best));
-    doubts.extend(doubts::of_worst_cases(simulator, &writer, &cases));
+    let mut doubts = best.as_ref().map_or_default(|best| doubts::of_expected_case(&writer, cases, best));
+    doubts.extend(doubts::of_worst_cases(simulator, &writer, evidence));
     doubts.extend(risks::of_pool(&writer, &problems.iter().chain(&doubts).collect::<Vec<_>>()));
 
     let (mut nodes, failure) = until_failure(course, pool);
+    let slowest = cases.courses().filter(|other| other.result() >= course.result()).map(|other| other.ended);
+    let slowest = slowest.fold(course.ended, i64::max);
+    doubts.extend(risks::of_terraform(pool, slowest).filter(|_| failure.is_none()));
     problems.extend(risks::at_minimum(&writer, false));
     problems.extend(impact::problems(course, course.result() != Verdict::Fails));
-    problems.extend(deleted_empty_dirs(&cluster, pool, question.now));
+    problems.extend(deleted_empty_dirs(cluster, pool, now));
     let stranded = course.stranded.len();
     let (result, summary) = match course.result() {
         _ if with_data > 0 => (Verdict::LosesData, format!("loses the data on {}", count(with_data, "node"))),
@@ -74,8 +67,6 @@ pub fn of_pool(
     // The additional nodes of AKS are drained too, but the user does not know them.
     nodes.retain(|node| cluster.node(&node.name).is_some());
     let failed_after = failure.and_then(|node| node.ends_after);
-    let slowest = cases.courses().filter(|other| other.result() >= course.result()).map(|other| other.ended);
-    let slowest = slowest.fold(course.ended, i64::max);
     let forecast = PoolForecast {
         result,
         summary,
@@ -86,14 +77,12 @@ pub fn of_pool(
         doubts,
         ..unknown
     };
-    Ok((forecast, course.autoscaled_nodes))
+    (forecast, course.autoscaled_nodes)
 }
 
 /// Returns what can be said about a pool without a simulation.
-fn unknown(question: &UpgradeQuestion, pool: &Pool<'_>) -> PoolForecast {
-    let settings = pool.settings.as_ref();
-    let gaps = settings.into_iter().flat_map(|it| it.strategy.as_ref().err().into_iter().chain(&it.gaps));
-    let gaps = gaps.map(|gap| {
+pub fn unknown(question: &UpgradeQuestion, pool: &Pool<'_>, volumes: &LocalVolumes<'_>) -> PoolForecast {
+    let gaps = pool.gaps.iter().map(|gap| {
         let remedy = format!(
             "check that yourself, and accept the finding {SETTING_UNKNOWN} of NodePool {} with --ignore",
             pool.name
@@ -105,8 +94,6 @@ fn unknown(question: &UpgradeQuestion, pool: &Pool<'_>) -> PoolForecast {
         .about([gap.clone(), pool.name.to_owned()])
     });
     let unread = unread::problems(&question.cluster, &pool.nodes, pool.provider == Provider::Karpenter);
-    let has_plan = question.settings.iter().any(|it| it.planned.is_some());
-    let is_kept = has_plan && settings.and_then(|it| it.planned) != Some(Planned::Replaces);
     let unseen = |node: &&Arc<Node>| NodeUpgrade {
         name: node.name.to_string(),
         result: NodeResult::NotReached,
@@ -118,11 +105,11 @@ fn unknown(question: &UpgradeQuestion, pool: &Pool<'_>) -> PoolForecast {
         provider: pool.provider,
         result: Verdict::Unknown,
         summary: "unknown".to_owned(),
-        not_counted: is_kept.then_some(Excuse::NotInPlan),
+        not_counted: pool.is_kept.then_some(Excuse::NotInPlan),
         seconds: 0,
         slowest_seconds: 0,
         nodes: pool.nodes.iter().map(unseen).collect(),
-        problems: Vec::new(),
+        problems: volumes.problems(&question.cluster, pool, question.now),
         doubts: Vec::new(),
         unread: gaps.chain(unread).map(|problem| PoolProblem::of_pool(pool.name, problem)).collect(),
         accepted: Vec::new(),

@@ -3,14 +3,41 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use jiff::Timestamp;
+
 use super::nodes;
 use super::scene::{LeavingNode, Scene, Stage};
 use crate::api::names;
 use crate::budget::holds_for_karpenter;
-use crate::cluster::{Machine, NODE_POOL, Node, Pod, Text};
+use crate::cluster::{Cluster, Machine, NODE_POOL, Node, Pod, Text};
 use crate::explain::Need;
 use crate::planner::decision::helper::Helper;
 use crate::planner::windows::pool_budget::PoolBudget;
+
+/// What keeps Karpenter from beginning with a node.
+pub enum KarpenterHold<'c> {
+    /// The Node has the annotation `do-not-disrupt`.
+    Node,
+    /// A pod has it, until this time.
+    Pod(&'c Arc<Pod>, Timestamp),
+    Budget(&'c Arc<Pod>),
+}
+
+/// Returns these holds (`controllers/state/statenode.go`). If the drain of the node `has_limit`, its pods hold nothing.
+pub fn holds<'c>(
+    cluster: &'c Cluster,
+    node: &'c Node,
+    has_limit: bool,
+    now: Timestamp,
+) -> impl Iterator<Item = KarpenterHold<'c>> {
+    let of_pod = move |pod: &'c Arc<Pod>| match pod.kept_from_karpenter_until(now) {
+        Some(until) => Some(KarpenterHold::Pod(pod, until)),
+        None => holds_for_karpenter(cluster, pod).then_some(KarpenterHold::Budget(pod)),
+    };
+    let is_annotated = node.annotations.get(names::DO_NOT_DISRUPT).is_some_and(|value| &**value == "true");
+    let pods = cluster.pods_on(&node.name).take_while(move |_| !has_limit);
+    is_annotated.then_some(KarpenterHold::Node).into_iter().chain(pods.filter_map(of_pod))
+}
 
 /// Returns as many of these nodes as the budgets of their NodePools allow now.
 pub fn awaited_nodes<'a>(scene: &Scene<'_, 'a>, helper: &Helper) -> Vec<LeavingNode<'a>> {
@@ -52,26 +79,28 @@ pub fn room_in(scene: &Scene<'_, '_>, pool: &Text) -> usize {
         node.labels.get(NODE_POOL) == Some(pool)
             && karpenter.joined.get(&node.name).is_none_or(|machine| machine.unready.is_none())
     };
-    let size = cluster.nodes().filter(is_counted).count();
-    let taken =
-        cluster.nodes().filter(is_counted).filter(|node| node.has_removal_taint() || !node.is_ready());
+    let count = |(all, taken): (usize, usize), node: &Arc<Node>| {
+        (all + 1, taken + usize::from(node.has_removal_taint() || !node.is_ready()))
+    };
+    let (size, taken) = cluster.nodes().filter(is_counted).fold((0, 0), count);
     let allowed = budgets.iter().map(PoolBudget::of).filter_map(|budget| {
         scene.clock.changes_at(Some(budget.applies_until(scene.clock.now())?));
         Some(budget.nodes_of(size))
     });
-    allowed.min().unwrap_or(usize::MAX).saturating_sub(taken.count())
+    allowed.min().unwrap_or(usize::MAX).saturating_sub(taken)
 }
 
 /// Whether Karpenter would take a node if no PDB held it. With a drain limit it does so in any case.
 fn is_candidate(scene: &Scene<'_, '_>, node: &Node, machine: &Machine) -> bool {
-    let is_kept = |pod: &Arc<Pod>| {
-        pod.kept_from_karpenter_until(scene.clock.now()).is_some_and(|until| !scene.clock.has_come(until))
+    let can_pass = |hold| match hold {
+        KarpenterHold::Node => false,
+        KarpenterHold::Pod(_, until) => scene.clock.has_come(until),
+        KarpenterHold::Budget(_) => true,
     };
     machine.unready.is_none()
         && machine.drain_limit.is_none()
         && !node.is_leaving()
-        && node.annotations.get(names::DO_NOT_DISRUPT).is_none_or(|value| &**value != "true")
-        && !scene.cluster.pods_on(&node.name).any(is_kept)
+        && holds(scene.cluster, node, false, scene.clock.now()).all(can_pass)
 }
 
 /// Whether a move can open each PDB that holds a node for good; `None` if none holds it.

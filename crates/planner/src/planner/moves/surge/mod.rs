@@ -33,15 +33,16 @@ use jiff::Timestamp;
 
 use super::deadline;
 use crate::api::{Loss, PodPolicy};
-use crate::cluster::{Node, Pod, PodKey, PodPhase};
+use crate::cluster::{Node, Pod, PodKey, PodPhase, Text};
 use crate::explain::{Explainer, Owners};
 use crate::memory::Attempts;
 use crate::planner::context::Context;
-use crate::planner::decision::helper::{HelpedWorkload, Helper, HelperMode};
+use crate::planner::decision::helper::{Focus, HelpedWorkload, Helper, HelperMode};
 use crate::planner::decision::pod_deletion::PodDeletion;
 use crate::planner::decision::pod_patch::{MoveEnd, PodPatch};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
+pub use karpenter::{KarpenterHold, holds as karpenter_holds};
 use room::Room;
 use scene::{LeavingNode, Report, Scene, Stage};
 
@@ -54,6 +55,8 @@ pub struct Moves {
     pub endings: Vec<(PodKey, MoveEnd)>,
     /// By namespace and name.
     pub workloads: Vec<HelpedWorkload>,
+    /// The nodes that are being emptied, and have pods that may need help.
+    pub nodes: Vec<Text>,
     /// When time alone changes something.
     pub wake_at: Option<Timestamp>,
 }
@@ -62,6 +65,17 @@ pub struct Moves {
 #[must_use]
 pub fn decide(explainer: &Explainer<'_>, attempts: &Attempts, helper: Option<&Helper>) -> Moves {
     with_nodes(&Scene::new(explainer, attempts, helper), Vec::new(), Vec::new())
+}
+
+/// Decides the same for a part of the cluster.
+#[must_use]
+pub fn decide_within(
+    explainer: &Explainer<'_>,
+    attempts: &Attempts,
+    helper: &Helper,
+    focus: Option<&Focus>,
+) -> Moves {
+    with_nodes(&Scene { focus, ..Scene::new(explainer, attempts, Some(helper)) }, Vec::new(), Vec::new())
 }
 
 /// Decides the same for the helper of this process and for its plans together, with the deletions at the deadlines of these plans.
@@ -97,7 +111,8 @@ fn with_nodes<'a>(
         deletions.extend(restarts::due(scene, &wanted.restarts, &mut room, &mut report));
         let (marks, deletions) = restarts::in_turn(scene, deletions);
         patches.extend(marks);
-        Moves { patches, deletions, endings, workloads: report.into_workloads(), wake_at: None }
+        let nodes = nodes.iter().filter(|on| !on.pods.is_empty()).map(|on| on.node.name.clone()).collect();
+        Moves { patches, deletions, endings, workloads: report.into_workloads(), nodes, wake_at: None }
     });
     Moves { wake_at, ..moves }
 }

@@ -26,7 +26,15 @@ pub fn of_others<'a>(scene: &Scene<'_, 'a>, helper: &Helper) -> Vec<LeavingNode<
             && !is_scaled_down
             && helper.nodes.matches(&node.labels)
     };
-    let nodes: BTreeMap<&Text, &Arc<Node>> = if let Namespaces::Named(names) = &helper.namespaces {
+    let nodes: BTreeMap<&Text, &Arc<Node>> = if let Some(focus) = scene.focus {
+        focus
+            .nodes
+            .iter()
+            .filter_map(|name| cluster.node(name))
+            .filter(is_helped)
+            .map(|node| (&node.name, node))
+            .collect()
+    } else if let Namespaces::Named(names) = &helper.namespaces {
         let pods = names.iter().flat_map(|name| cluster.pods_in(name));
         let nodes = pods.filter_map(|pod| cluster.node(pod.node.as_ref()?));
         nodes.filter(is_helped).map(|node| (&node.name, node)).collect()
@@ -51,7 +59,10 @@ pub fn with_pods<'a>(
     let is_meant = |pod: &&Arc<Pod>| {
         awaits_eviction(pod)
             && helper.namespaces.contains(cluster, &pod.namespace)
-            && cluster.budgets_of(pod).next().is_some()
+            && scene.focus.map_or_else(
+                || cluster.budgets_of(pod).next().is_some(),
+                |focus| focus.includes(cluster, pod),
+            )
     };
     let of_provider = match cluster.karpenter.as_ref().and_then(|karpenter| karpenter.joined.get(&node.name))
     {

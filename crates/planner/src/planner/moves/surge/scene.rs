@@ -10,7 +10,7 @@ use crate::cluster::{Claim, Cluster, Node, Pod, Text};
 use crate::explain::{Clock, Explainer, Need, Owners, policy_of_helper};
 use crate::memory::{Attempts, Place};
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
-use crate::planner::decision::helper::{HelpedWorkload, Helper, Namespaces};
+use crate::planner::decision::helper::{Focus, HelpedWorkload, Helper, Namespaces};
 use crate::planner::decision::pod_patch::{MoveEnd, MoveStep, PodPatch};
 use crate::planner::messages;
 
@@ -20,6 +20,7 @@ pub struct Scene<'s, 'a> {
     pub explainer: &'s Explainer<'a>,
     pub attempts: &'s Attempts,
     pub helper: Option<&'s Helper>,
+    pub focus: Option<&'s Focus>,
     /// The rules for the nodes that others drain.
     pub policy: Arc<PodPolicy>,
     /// The same where the helper has a pod deleted.
@@ -84,7 +85,17 @@ impl<'s, 'a> Scene<'s, 'a> {
     pub fn new(explainer: &'s Explainer<'a>, attempts: &'s Attempts, helper: Option<&'s Helper>) -> Self {
         let policy_to_delete = helper.unwrap_or(&Helper::default()).policy_to_delete();
         let (cluster, clock, policy) = (explainer.cluster(), explainer.clock(), Arc::new(policy_of_helper()));
-        Self { cluster, clock, explainer, attempts, helper, policy, policy_to_delete, plans: None }
+        Self {
+            cluster,
+            clock,
+            explainer,
+            attempts,
+            helper,
+            focus: None,
+            policy,
+            policy_to_delete,
+            plans: None,
+        }
     }
 
     /// Whether the helper is the controller.

@@ -1,6 +1,6 @@
 //! How AKS upgrades and deletes a node pool, and how Terraform cycles one.
 
-use super::settings::{Change, Keys, PoolSettings, Update, unknown};
+use super::settings::{Change, Keys, PoolSettings, unknown};
 use crate::api::IntOrPercent;
 use crate::cluster::Node;
 use crate::forecast::upgrade::providers::Provider;
@@ -37,13 +37,32 @@ const CYCLE_KEYS: [&str; 16] = [
     "ultra_ssd_enabled",
 ];
 
+/// The keys of a pool, and those of a cluster, whose change replaces no node.
+pub const HARMLESS: &[&str] = &[
+    "auto_scaling_enabled",
+    "max_count",
+    "min_count",
+    "node_count",
+    "node_labels",
+    "node_taints",
+    "tags",
+    "temporary_name_for_rotation",
+    "timeouts",
+    "upgrade_settings",
+];
+pub const HARMLESS_IN_CLUSTER: &[&str] =
+    &["auto_scaler_profile", "default_node_pool", "sku_tier", "tags", "timeouts", "upgrade_override"];
+
 pub fn surge() -> Strategy {
     Strategy {
         // This is the default of maxSurge in the reference of the API. The guide says one node, which is the same up to ten nodes.
         at_once: percent(10),
         timeout: Provider::Aks.timeout(),
         at_limit: AtLimit::Fails,
-        longer_timeout: Some("give the pool more time with az aks nodepool update --drain-timeout MINUTES"),
+        // Terraform replaces a pool, or its cluster, whose limit was set by a command. Nothing shows whether it manages this one.
+        longer_timeout: Some(
+            "raise the drain timeout where the pool is defined; in Terraform that is drain_timeout_in_minutes",
+        ),
         ..Strategy::new("surge", NewNodes::Temporary, ROLLING)
     }
 }
@@ -90,7 +109,12 @@ pub fn for_node(strategy: Strategy, node: &Node) -> Strategy {
 }
 
 pub fn read(pool: Keys<'_>) -> PoolSettings {
-    PoolSettings::new(Provider::Aks, pool.text("name"), of_pool(pool))
+    let (state, reason) = (pool.text("provisioningState"), pool.text("status.provisioningError.message"));
+    PoolSettings::new(Provider::Aks, pool.text("name"), of_pool(pool)).sick_in(
+        &["Failed"],
+        state,
+        [reason].into_iter(),
+    )
 }
 
 fn of_pool(pool: Keys<'_>) -> Result<Strategy, String> {
@@ -140,22 +164,13 @@ fn drain_timeout(settings: Keys<'_>) -> Result<Option<i64>, String> {
 }
 
 /// Terraform sends the version and the settings in one request.
-pub fn of_update(change: Change<'_>) -> Update {
-    let is_cycled = CYCLE_KEYS.iter().any(|key| change.sets(key));
-    let cycle = Strategy { name: "rotation", ..Strategy::of_deletion(Successor::Before, TERRAFORM) };
-    let pool = if change.may_set("upgrade_settings") && !change.sets("upgrade_settings") {
-        change.before
-    } else {
-        change.after
-    };
-    Update {
-        strategy: if is_cycled {
-            Ok(without_drain(cycle, "Terraform rotates this pool without a drain", NEW_POOL_FIRST))
-        } else {
-            of_pool(pool)
-        },
-        replaces_nodes: is_cycled || ["orchestrator_version", "os_sku"].iter().any(|key| change.may_set(key)),
+pub fn of_update(change: Change<'_>) -> Result<Strategy, String> {
+    if CYCLE_KEYS.iter().any(|key| change.may_set(key)) {
+        let cycle = Strategy { name: "rotation", ..Strategy::of_deletion(Successor::Before, TERRAFORM) };
+        return Ok(without_drain(cycle, "Terraform rotates this pool without a drain", NEW_POOL_FIRST));
     }
+    let is_unknown = change.may_set("upgrade_settings") && !change.sets("upgrade_settings");
+    of_pool(if is_unknown { change.before } else { change.after })
 }
 
 /// Names the override of a cluster, which lets its upgrades ignore PDBs until a time.
@@ -171,10 +186,4 @@ pub fn gap_of_cluster(cluster: Keys<'_>, now: jiff::Timestamp) -> Option<String>
         "the cluster forces its upgrades past the PDBs for a time; --provider aks --force simulates that"
             .to_owned()
     })
-}
-
-/// Whether the update of a cluster gives each node a new image.
-pub fn reimages_all_pools(cluster: Change<'_>) -> bool {
-    let keys = ["network_plugin", "network_plugin_mode", "network_data_plane", "network_policy"];
-    keys.iter().any(|key| cluster.at("network_profile").sets(key))
 }

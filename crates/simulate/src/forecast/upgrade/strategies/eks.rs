@@ -1,6 +1,6 @@
 //! How EKS updates and deletes a managed node group.
 
-use super::settings::{Change, Keys, PoolSettings, Update, unknown};
+use super::settings::{Change, Keys, PoolSettings, unknown};
 use crate::api::IntOrPercent;
 use crate::forecast::upgrade::providers::Provider;
 use crate::forecast::upgrade::strategy::{AtLimit, NewNodes, Strategy, Successor};
@@ -10,6 +10,23 @@ const DELETION: &str = "https://docs.aws.amazon.com/eks/latest/userguide/delete-
 
 /// The keys of Terraform that decide which pods fit on a node.
 pub const NODE_KEYS: [&str; 5] = ["instance_types", "ami_type", "subnet_ids", "labels", "taint"];
+
+/// The keys of a group, and those of a cluster, whose change replaces no node.
+pub const HARMLESS: &[&str] = &[
+    "force_update_version",
+    "labels",
+    "node_repair_config",
+    "resources",
+    "scaling_config",
+    "status",
+    "tags",
+    "tags_all",
+    "taint",
+    "timeouts",
+    "update_config",
+];
+pub const HARMLESS_IN_CLUSTER: &[&str] =
+    &["access_config", "enabled_cluster_log_types", "tags", "tags_all", "timeouts", "upgrade_policy"];
 
 pub fn default() -> Strategy {
     Strategy {
@@ -37,7 +54,14 @@ pub fn deletion(successor: Successor) -> Strategy {
 }
 
 pub fn read(pool: Keys<'_>) -> PoolSettings {
-    PoolSettings::new(Provider::Eks, pool.text("nodegroupName"), of_pool(pool))
+    let issues =
+        pool.at("health.issues").items().flat_map(|issue| [issue.text("code"), issue.text("message")]);
+    let sick = ["DEGRADED", "CREATE_FAILED", "DELETE_FAILED"];
+    PoolSettings::new(Provider::Eks, pool.text("nodegroupName"), of_pool(pool)).sick_in(
+        &sick,
+        pool.text("status"),
+        issues,
+    )
 }
 
 fn of_pool(pool: Keys<'_>) -> Result<Strategy, String> {
@@ -55,16 +79,11 @@ fn of_pool(pool: Keys<'_>) -> Result<Strategy, String> {
 }
 
 /// Terraform updates the nodes before it changes `update_config`.
-pub fn of_update(change: Change<'_>) -> Update {
+pub fn of_update(change: Change<'_>) -> Result<Strategy, String> {
     let mut pool = change.before.0.clone();
     json_patch::merge(
         &mut pool,
         &serde_json::json!({"force_update_version": change.after.is_true("forceUpdateVersion")}),
     );
-    Update {
-        strategy: of_pool(Keys(&pool)),
-        replaces_nodes: ["version", "release_version", "launch_template"]
-            .iter()
-            .any(|key| change.may_set(key)),
-    }
+    of_pool(Keys(&pool))
 }

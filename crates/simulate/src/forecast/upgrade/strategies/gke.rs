@@ -1,6 +1,6 @@
 //! How GKE upgrades and deletes a node pool.
 
-use super::settings::{Change, Keys, PoolSettings, Update, unknown};
+use super::settings::{Change, Keys, PoolSettings, unknown};
 use crate::api::IntOrPercent;
 use crate::cluster::Node;
 use crate::forecast::upgrade::providers::Provider;
@@ -22,9 +22,35 @@ pub const NODE_KEYS: [&str; 6] = [
     "node_locations",
     "max_pods_per_node",
 ];
-/// The keys of `node_config` that GKE changes on the existing nodes.
-const LIVE_KEYS: [&str; 6] =
-    ["labels", "taint", "effective_taints", "tags", "resource_labels", "resource_manager_tags"];
+/// The keys of a pool, and those of a cluster, whose change replaces no node.
+pub const HARMLESS: &[&str] = &[
+    "autoscaling",
+    "deletion_policy",
+    "instance_group_urls",
+    "managed_instance_group_urls",
+    "management",
+    "node_config.effective_taints",
+    "node_config.labels",
+    "node_config.resource_labels",
+    "node_config.resource_manager_tags",
+    "node_config.tags",
+    "node_config.taint",
+    "node_count",
+    "node_drain_config",
+    "timeouts",
+    "upgrade_settings",
+];
+pub const HARMLESS_IN_CLUSTER: &[&str] = &[
+    "deletion_protection",
+    "effective_labels",
+    "maintenance_policy",
+    "master_authorized_networks_config",
+    "min_master_version",
+    "node_pool",
+    "resource_labels",
+    "terraform_labels",
+    "timeouts",
+];
 
 pub fn surge(max_surge: u16, max_unavailable: u16) -> Strategy {
     let in_place = if max_surge == 0 { usize::MAX } else { max_unavailable.into() };
@@ -45,7 +71,9 @@ pub fn blue_green() -> Strategy {
     Strategy {
         timeout: Provider::Gke.timeout(),
         at_limit: AtLimit::GoesOn,
-        longer_timeout: Some("raise nodePoolSoakDuration of the pool"),
+        longer_timeout: Some(
+            "raise nodePoolSoakDuration of the pool; in Terraform that is node_pool_soak_duration",
+        ),
         ..Strategy::new(
             "blue-green",
             NewNodes::Pool { successor: Successor::Before, soak: POOL_SOAK },
@@ -79,10 +107,13 @@ pub fn for_node(mut strategy: Strategy, node: &Node) -> Strategy {
 }
 
 pub fn read(pool: Keys<'_>) -> PoolSettings {
-    PoolSettings {
-        gaps: Vec::from_iter(gap(pool)),
-        ..PoolSettings::new(Provider::Gke, pool.text("name"), of_pool(pool))
-    }
+    let settings = PoolSettings::new(Provider::Gke, pool.text("name"), of_pool(pool));
+    let reasons = pool.at("conditions").items().map(|condition| condition.text("message"));
+    PoolSettings { gaps: Vec::from_iter(gap(pool)), ..settings }.sick_in(
+        &["ERROR", "RUNNING_WITH_ERROR"],
+        pool.text("status"),
+        reasons,
+    )
 }
 
 fn of_pool(pool: Keys<'_>) -> Result<Strategy, String> {
@@ -126,18 +157,8 @@ fn gap(pool: Keys<'_>) -> Option<String> {
 }
 
 /// Terraform upgrades the nodes before it changes `upgrade_settings`.
-pub fn of_update(change: Change<'_>) -> Update {
-    let config = change.at("node_config");
-    let blocks = [config.before, config.after, config.unknown].map(|keys| keys.0.get(0));
-    let mut keys =
-        blocks.into_iter().flatten().filter_map(serde_json::Value::as_object).flat_map(|block| block.keys());
-    let others = ["version", "network_config.network_performance_config", "node_locations"];
-    Update {
-        strategy: of_pool(change.before),
-        replaces_nodes: others.iter().any(|key| change.may_set(key))
-            || config.unknown.0 == true
-            || keys.any(|key| !LIVE_KEYS.contains(&key.as_str()) && config.may_set(key)),
-    }
+pub fn of_update(change: Change<'_>) -> Result<Strategy, String> {
+    of_pool(change.before)
 }
 
 /// A maximum is for the pool or for each zone, and the other one is 0.

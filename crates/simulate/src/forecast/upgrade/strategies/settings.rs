@@ -1,4 +1,4 @@
-//! The keys of one pool in a file, and what they say. Files also have secrets, so no message repeats a value.
+//! The keys of one pool in a file, and what they say. Files also have secrets, so messages repeat only the health of a pool.
 
 use std::time::Duration;
 
@@ -27,11 +27,42 @@ pub struct PoolSettings {
     pub planned: Option<Planned>,
     /// The new maximum of its nodes, if a plan lowers that.
     pub most_nodes: Option<usize>,
+    /// After so many seconds Terraform gives up the update that rolls the pool.
+    pub patience: Option<i64>,
+    /// What the provider reports, if it calls the pool failed or degraded.
+    pub sickness: Option<String>,
 }
 
 impl PoolSettings {
     pub(super) fn new(provider: Provider, name: &str, strategy: Result<Strategy, String>) -> Self {
-        Self { provider, name: name.to_owned(), strategy, gaps: Vec::new(), planned: None, most_nodes: None }
+        let (name, gaps) = (name.to_owned(), Vec::new());
+        Self {
+            provider,
+            name,
+            strategy,
+            gaps,
+            planned: None,
+            most_nodes: None,
+            patience: None,
+            sickness: None,
+        }
+    }
+
+    /// Quotes the state of a pool and the reasons for it, if the state is one of these.
+    pub(super) fn sick_in<'v>(
+        self,
+        sick: &[&str],
+        state: &'v str,
+        reasons: impl Iterator<Item = &'v str>,
+    ) -> Self {
+        let words = [state].into_iter().chain(reasons.filter(|reason| !reason.is_empty()));
+        Self { sickness: sick.contains(&state).then(|| Vec::from_iter(words).join(": ")), ..self }
+    }
+
+    /// Whether these are the settings of a pool that exists already.
+    #[must_use]
+    pub fn exists(&self) -> bool {
+        !matches!(self.planned, Some(Planned::Creates | Planned::ChangesCluster))
     }
 
     /// Notes a change that disturbs the pods of the pool in a way that the forecast cannot simulate.
@@ -50,6 +81,8 @@ pub enum Planned {
     Creates,
     Keeps,
     Replaces,
+    /// These are the settings of no pool, but of a cluster whose change may replace the nodes of all its pools.
+    ChangesCluster,
 }
 
 /// An object with settings, or a part of it. It may be absent.
@@ -164,6 +197,20 @@ impl Change<'_> {
                 .is_none_or(|part| has_true(part.0))
     }
 
+    /// Whether anything but these paths changes, or may change.
+    pub fn sets_more_than(self, harmless: &[&str]) -> bool {
+        let blocks = [self.before, self.after, self.unknown].map(|keys| keys.0.get(0).unwrap_or(keys.0));
+        let keys = blocks.into_iter().filter_map(Value::as_object).flat_map(|block| block.keys());
+        let mut others = keys.filter(|key| !harmless.contains(&key.as_str()));
+        self.unknown.0 == true
+            || others.any(|key| {
+                let inner =
+                    harmless.iter().filter_map(|path| path.strip_prefix(key.as_str())?.strip_prefix('.'));
+                let inner = Vec::from_iter(inner);
+                if inner.is_empty() { self.may_set(key) } else { self.at(key).sets_more_than(&inner) }
+            })
+    }
+
     /// Returns the new value of a number that gets smaller.
     pub fn lowered(self, path: &str) -> Option<usize> {
         let Self { before, after, .. } = self.at(path);
@@ -217,10 +264,4 @@ fn has_true(value: &Value) -> bool {
         Value::Object(fields) => fields.values().any(has_true),
         _ => value == true,
     }
-}
-
-/// What an update in place does to the nodes of a pool.
-pub struct Update {
-    pub strategy: Result<Strategy, String>,
-    pub replaces_nodes: bool,
 }

@@ -63,6 +63,7 @@ fn only_some_changes_replace_the_nodes() {
             &none,
             Planned::Replaces,
         ),
+        ("aws_eks_node_group", &eks, json!({"a_key_of_next_year": true}), &none, Planned::Replaces),
         ("google_container_node_pool", &gke, config(50, "b"), &none, Planned::Keeps),
         ("google_container_node_pool", &gke, config(99, "b"), &none, Planned::Replaces),
         ("azurerm_kubernetes_cluster", &aks, pool("1.33"), &none, Planned::Keeps),
@@ -125,7 +126,7 @@ fn a_cluster_of_aks_decides_for_all_its_pools() {
     let pools = read(&plan.to_string()).unwrap();
     assert_eq!(
         pools.iter().map(|pool| (pool.planned, pool.gaps.len())).collect::<Vec<_>>(),
-        [(Some(Planned::Replaces), 1); 2]
+        [Planned::Keeps, Planned::Keeps, Planned::ChangesCluster].map(|planned| (Some(planned), 1))
     );
 }
 
