@@ -59,7 +59,11 @@ fn tables() -> BTreeMap<String, Folders> {
             directories.entry(directory.to_owned()).or_default().insert(folder.to_owned(), may_import);
         }
     }
-    assert_eq!(directories.len(), 7, "four pure crates, src/ and its two folders: {directories:?}");
+    assert_eq!(
+        directories.len(),
+        8,
+        "four pure crates, the forecast, src/ and its two folders: {directories:?}"
+    );
     directories
 }
 

@@ -46,7 +46,7 @@ impl<F: Fn(Progress) + Sync> Workers for Threads<F> {
         let take_all = || {
             std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed))
                 .take_while(|job| *job < jobs)
-                .for_each(work)
+                .for_each(work);
         };
         let help = || {
             take_all();

@@ -12,7 +12,7 @@ use super::karpenter_state::{Drift, Hold, Report};
 use super::machines::{self, evict, terminate_node};
 use super::setup::Delay;
 use super::store::StoredChange;
-use super::world::{World, handle, react};
+use super::world::{World, concerns_controllers, handle, react_to};
 use super::{admission, helper, karpenter, karpenter_holds, node_images};
 use crate::cluster::{BudgetKey, Cluster, Node, Object, Pdb, Pod, PodPhase, RestartPolicy, Text};
 use crate::planner::{Focus, Helper};
@@ -51,8 +51,10 @@ impl World {
     ) -> bool {
         let world = &mut self.state;
         // The methods below only change objects. The components learn of that here.
+        let mut with_controllers = true;
         if world.store.changes().is_empty() {
             let Some(event) = world.next_event(until) else { return false };
+            with_controllers = concerns_controllers(&event);
             handle(world, event);
         }
         for change in world.store.changes() {
@@ -62,7 +64,7 @@ impl World {
                 watch(world.store.cluster(), pod, world.now);
             }
         }
-        react(world);
+        react_to(world, with_controllers);
         world.trace.clear();
         true
     }

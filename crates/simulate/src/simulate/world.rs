@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
+use super::components::PodStep;
 #[cfg(any(test, feature = "faults"))]
 use super::faults::{self, FaultEvent, ScenarioStep, Update};
 use super::process::Process;
@@ -233,6 +234,17 @@ pub(super) fn handle(world: &mut WorldState, event: Event) {
 
 /// Tells every component about the changes of the last event.
 pub(super) fn react(world: &mut WorldState) {
+    react_to(world, true);
+}
+
+/// Whether an event can give work to the controllers of PDBs and of workloads. They count neither the node nor the phase of a pod, and the
+/// status of a PDB is what they have just computed.
+pub(super) fn concerns_controllers(event: &Event) -> bool {
+    !matches!(event, Event::Bind { .. } | Event::Pod { step: PodStep::Start, .. } | Event::BudgetWrite(_))
+}
+
+/// Tells the components about the changes, and perhaps not those controllers.
+pub(super) fn react_to(world: &mut WorldState, with_controllers: bool) {
     if !world.store.changes().is_empty() {
         karpenter::notice_change(world);
         helper::notice_changes(world);
@@ -244,7 +256,7 @@ pub(super) fn react(world: &mut WorldState) {
         }
         match &change {
             StoredChange::Applied(object) => match &**object {
-                Object::Pod(pod) => pod_changed(world, pod, false),
+                Object::Pod(pod) => pod_changed(world, pod, false, with_controllers),
                 Object::Node(node) => {
                     world.room.update_node(node);
                     maintenance::node_changed(world, node);
@@ -253,7 +265,7 @@ pub(super) fn react(world: &mut WorldState) {
                     faults::wake_agent(world, &node.name);
                     nodes_changed(world);
                 }
-                Object::Pdb(budget) => disruption::wake_budget(world, &budget.key()),
+                Object::Pdb(budget) if with_controllers => disruption::wake_budget(world, &budget.key()),
                 Object::Workload(workload) => {
                     let key = workload.owner.as_ref().map_or(&workload.name, |owner| &owner.name);
                     owners::wake_owner(world, &format!("{}/{key}", workload.namespace));
@@ -261,7 +273,7 @@ pub(super) fn react(world: &mut WorldState) {
                 _ => {}
             },
             StoredChange::Deleted(object) => match &**object {
-                Object::Pod(pod) => pod_changed(world, pod, true),
+                Object::Pod(pod) => pod_changed(world, pod, true, with_controllers),
                 Object::Node(node) => {
                     world.room.remove_node(&node.name);
                     world.kubelets.remove(&node.name);
@@ -275,10 +287,14 @@ pub(super) fn react(world: &mut WorldState) {
     }
 }
 
-fn pod_changed(world: &mut WorldState, pod: &Arc<Pod>, gone: bool) {
-    disruption::wake_budget_of(world, pod);
+fn pod_changed(world: &mut WorldState, pod: &Arc<Pod>, gone: bool, with_controllers: bool) {
+    if with_controllers {
+        disruption::wake_budget_of(world, pod);
+    }
     if let Some(owner) = world.pods.get(&pod.uid).and_then(|state| state.owner.clone()) {
-        owners::wake_owner(world, &owner);
+        if with_controllers {
+            owners::wake_owner(world, &owner);
+        }
         operators::wake_operator(world, &owner);
         #[cfg(any(test, feature = "faults"))]
         faults::probe_dependants(world, &owner);

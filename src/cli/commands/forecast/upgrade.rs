@@ -67,7 +67,7 @@ pub fn simulate(
     }
     let spinner = Spinner::start("simulating the upgrades");
     let threads = Threads::for_pods(cluster.pod_count_of_all(), |progress: Progress| {
-        spinner.say(&progress.to_string())
+        spinner.say(&progress.to_string());
     });
     let mut report = match forecast(&question, &threads) {
         Err(NoUpgradeForecast::NoPool) if !arguments.names_upgrade() => return Ok(None),

@@ -111,9 +111,9 @@ fn names_the_limit_of_the_controller_where_more_nodes_would_help() {
 
 #[test]
 fn the_advice_stops_at_its_bound_with_any_number_of_workers() {
-    use crate::forecast::trials::{MAX_WORK, Trial, Trials};
+    use crate::forecast::trials::changes::{MAX_WORK, Trial, Trials};
     let question = fleet(100, json!({}));
-    let course = crate::forecast::course::run(&question, &question.plans[0]).unwrap();
+    let course = crate::forecast::courses::plan::run(&question, &question.plans[0]).unwrap();
     for count in [1, 8] {
         let workers = Recorder { count, ..Recorder::default() };
         let mut trials = Trials::new(&question, &question.plans[0], &course, &workers);

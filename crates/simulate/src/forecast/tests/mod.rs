@@ -13,12 +13,17 @@ mod ticks;
 mod upgrades;
 mod worst_cases;
 
+use std::ops::ControlFlow;
 use std::time::Duration;
 
+use jiff::Timestamp;
 use serde_json::{Value, json};
 
+use super::courses::{limits, resolution};
 use super::*;
+use crate::api::*;
 use crate::cluster::Files;
+use crate::memory::ExpectedCourse;
 use crate::planner::Settings;
 
 const NOW: Timestamp = Timestamp::constant(1_800_000_000, 0);
@@ -370,8 +375,9 @@ fn the_missing_pods_of_all_workloads_add_up() {
 fn declines_after_too_many_steps() {
     let question = Objects::nodes(&["a", "spare"]).service("web", &["a"], 5).ask(&over(&["a"]));
     let bounded = limits::Bounded { cluster: question.cluster.clone(), max_steps: 20 };
-    let course =
-        course::run_within(bounded, &question, &question.plans[0], &mut |_, _| ControlFlow::Continue(()));
+    let course = courses::plan::run_within(bounded, &question, &question.plans[0], &mut |_, _| {
+        ControlFlow::Continue(())
+    });
     assert_eq!(course.unwrap_err().to_string(), "its simulation has not ended after 20 steps");
 }
 

@@ -1,7 +1,7 @@
 //! Which times to start a forecast believes.
 
 use super::*;
-use crate::forecast::start_times::StartTimes;
+use crate::forecast::question::start_times::StartTimes;
 
 /// Returns the fastest, the usual and the slowest seconds of pods on these nodes that took these seconds.
 fn times(pods: &[(&str, i64)], spec: &Value) -> [u64; 3] {

@@ -261,3 +261,47 @@ fn the_files_of_another_provider_do_not_pass() {
     question.provider = Some(Provider::Gke);
     assert!(upgrade::forecast(&question, &OneByOne).is_err());
 }
+
+#[test]
+fn a_plan_that_only_creates_forgets_or_abandons_a_pool_passes() {
+    let (main, abandoned) = (json!({"name": "main"}), json!({"name": "main", "deletion_policy": "ABANDON"}));
+    for (actions, before, after) in [
+        (&["create"][..], &Value::Null, &json!({"name": "new"})),
+        (&["forget"], &main, &Value::Null),
+        (&["delete"], &abandoned, &Value::Null),
+    ] {
+        let file = plan("google_container_node_pool", actions, before, after);
+        assert!(
+            upgrade::forecast(&with_file(blocked(Provider::Gke), &file), &OneByOne).unwrap().passes,
+            "{file}"
+        );
+    }
+}
+
+#[test]
+fn a_change_of_the_cluster_counts_for_the_pools_that_terraform_does_not_know() {
+    for (key, passes) in [("tags", true), ("version", false)] {
+        let file = plan("aws_eks_cluster", &["update"], &json!({key: "1"}), &json!({key: "2"}));
+        let report = upgrade::forecast(&with_file(blocked(Provider::Karpenter), &file), &OneByOne).unwrap();
+        assert_eq!(report.passes, passes, "{key}");
+    }
+}
+
+#[test]
+fn an_upgrade_that_outlasts_terraform_may_fail() {
+    for (timeouts, result) in [(Value::Null, Verdict::MayFail), (json!({"update": "3h"}), Verdict::Succeeds)]
+    {
+        let group =
+            |version: &str| json!({"node_group_name": "main", "version": version, "timeouts": timeouts});
+        let mut question = with_file(
+            web(Provider::Eks, 1, 5),
+            &plan("aws_eks_node_group", &["update"], &group("1"), &group("2")),
+        );
+        question.changes.pause = Some(Duration::from_mins(25));
+        let pool = only_pool(&question);
+        assert_eq!(
+            (pool.result, problems(&pool).contains("gives up after 1h")),
+            (result, timeouts.is_null())
+        );
+    }
+}
