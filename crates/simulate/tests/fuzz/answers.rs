@@ -216,6 +216,10 @@ fn answers(
         ("status.wouldBlock", causes.any(|it| it.contains(&cause))),
         ("explain", waits.any(|wait| wait.outlook == Outlook::NeverClears)),
     ];
+    // With these settings the pod waits for its replacement, and `explain` judges only the present wait.
+    if tenant.kind == Kind::ShutWithoutRoom && (moves || restarts) {
+        answers.retain(|(answer, _)| *answer != "explain");
+    }
     // The other answers are only about PDBs.
     if tenant.kind == Kind::EmptyDir {
         return answers;

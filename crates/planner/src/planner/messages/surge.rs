@@ -121,3 +121,7 @@ pub fn extra_replica(deployment: &Workload) -> Message {
 }
 
 pub const TOO_MANY_TIED: &str = "more of its pods can run only on one node than the PDB can spare";
+
+/// A new pod would stay Pending, however much room the nodes have.
+pub const SELECTS_NO_NODE: &str =
+    "no node matches its node selector or affinity, so a replacement would stay Pending";

@@ -42,6 +42,7 @@ use crate::planner::decision::pod_deletion::PodDeletion;
 use crate::planner::decision::pod_patch::{MoveEnd, PodPatch};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
+use crate::scheduler::may_get_new_node;
 pub use karpenter::{KarpenterHold, holds as karpenter_holds};
 use room::Room;
 use scene::{LeavingNode, Report, Scene, Stage};
@@ -141,6 +142,14 @@ pub fn preview<'a>(
     for pod in wanted.moves.iter().map(|it| it.pod) {
         if let Some(why) = Owners::full_quota(cluster, pod) {
             report.of(cluster, pod).obstacle.get_or_insert(why);
+        }
+    }
+    // A drainer may add room, but only nodes like the present ones.
+    for pod in wanted.moves.iter().map(|it| it.pod).chain(wanted.restarts.iter().map(|it| it.pod)) {
+        let selects_none =
+            pod.placement.as_ref().is_some_and(|of| !cluster.nodes().any(|node| of.selects(node)));
+        if selects_none && cluster.knows_all_nodes() && !may_get_new_node(cluster, pod) {
+            report.of(cluster, pod).obstacle.get_or_insert_with(|| messages::SELECTS_NO_NODE.to_owned());
         }
     }
     let drainer = PodPolicy::allowing(&Loss::BY_EVICTION);
