@@ -336,7 +336,7 @@ bench-kured: database-packages # Compares reboots with kured's; needs root. [KUR
 bench-decisions: # Measures the time of a decision while 20 of 500 and of 5,000 nodes are drained.
 	@$(STAGE) "decisions" $(BENCH) --bench decisions
 
-bench-forecast: # Measures forecasts of plans and of upgrades, and doctor with many PDBs. [NODES=1000]
+bench-forecast: # Measures forecasts of plans and of upgrades, and doctor with many PDBs. [NODES=5000]
 	@$(STAGE) "forecasts" $(BENCH) --bench forecast -- $(NODES)
 
 bench-drain: testbed-newest # Compares the time of drains with kubectl drain. [ROUNDS=5 WORKLOAD=A|B RECORD=docs/development/benchmarks.md]

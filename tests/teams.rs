@@ -292,3 +292,17 @@ fn doctor_advises_no_forecast_of_two_clusters_at_once() {
     let printed = says(&format!("doctor --from {folder}"), 0, &[]);
     assert!(!printed.contains("forecast --from"), "{printed}");
 }
+
+#[test]
+fn a_budget_that_blocks_two_pools_is_one_finding() {
+    let mut items = team("slow", "jvm", "shop");
+    let last = items.iter_mut().rfind(|object| object["kind"] == "Node").unwrap();
+    last["metadata"]["labels"]["eks.amazonaws.com/nodegroup"] = json!("other");
+    let dump = file(
+        "two-pools/cluster.json",
+        json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string(),
+    );
+    let printed =
+        says(&format!("forecast --from {dump}"), 3, &["2 of 2 node pools", "It also holds pool other."]);
+    assert_eq!(printed.matches("PDB shop/jvm lets").count(), 1, "{printed}");
+}

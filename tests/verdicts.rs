@@ -350,3 +350,36 @@ fn a_plan_sees_a_drift_that_no_controller_has_labelled() {
         &["1 of 3 nodes blocked"],
     );
 }
+
+#[test]
+fn long_starts_that_disagree_or_end_together_count_in_the_worst_case() {
+    check("slow-database", "MayFail", "if its pods take 40m to start", Flags("--startup 30s"));
+    check("common-blip", "MayFail", "if its pods take 20m to start", Flags("--startup 30s"));
+}
+
+#[test]
+fn a_manifest_without_replicas_leaves_their_number_alone() {
+    gets("no-replicas --with verdicts/no-replicas.with.json", "Succeeds", "would succeed");
+}
+
+#[test]
+fn a_pool_that_its_provider_calls_degraded_may_fail() {
+    gets("sick-group", "Succeeds", "would succeed");
+    let health = "DEGRADED: NodeCreationFailure: two machines did not join";
+    gets("sick-group --pools verdicts/sick-group.pools.json", "MayFail", health);
+}
+
+#[test]
+fn karpenter_adds_a_node_to_a_pool_that_has_lost_its_last_one() {
+    assert!(!says("forecast --from verdicts/auto-mode.json", 3, &["by force"]).contains("for good"));
+}
+
+#[test]
+fn a_pool_counts_unless_its_change_is_known_to_be_harmless() {
+    for (cluster, plan) in [("aks", "proxy"), ("aks", "subnet"), ("gke", "zones")] {
+        let command =
+            format!("forecast --from verdicts/{cluster}.json --pools verdicts/{plan}.terraform.json");
+        let printed = says(&command, 3, &["1 of 1 node pool"]);
+        assert!(!printed.contains("not in the plan") && !printed.contains("az aks"), "{printed}");
+    }
+}

@@ -24,6 +24,7 @@ pub mod in_effect;
 mod installation;
 pub mod large;
 mod messages;
+pub mod mixed;
 pub mod nodes;
 mod objects;
 pub mod operators;
