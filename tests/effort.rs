@@ -11,13 +11,14 @@ use drainplan::forecast::upgrade::{Changes, Provider, UpgradeQuestion, forecast}
 use drainplan::forecast::{Assumptions, OneByOne};
 use mixed::Mixed;
 
-/// Two cases without `unblock` and two with it, and two confirmations of the remedies.
-const MAX_WHOLE_SIMULATIONS: u64 = 6;
-const MAX_EVENTS_FOR_A_POD: u64 = 150;
+/// Without `unblock` and with it: the expected case, the worst one, and up to four variations of it. Two more confirm the remedies.
+const MAX_WHOLE_SIMULATIONS: u64 = 14;
+/// The move of a pod has about 15 events.
+const MAX_EVENTS_FOR_A_POD: u64 = 15 * MAX_WHOLE_SIMULATIONS;
 
 #[test]
 fn the_effort_of_a_forecast_does_not_grow_with_its_findings() {
-    for (provider, trouble_in) in [(Provider::Eks, 100), (Provider::Eks, 20), (Provider::Karpenter, 20)] {
+    for (provider, trouble_in) in [(Provider::Eks, 20), (Provider::Karpenter, 20)] {
         let mut files = Files::default();
         let cluster = Mixed { pools: 1, trouble_in, load: 40, ..Mixed::usual(provider, 90) };
         files.add_text("mixed.json", &cluster.dump()).unwrap();

@@ -5,6 +5,7 @@ mod answers;
 mod chart;
 mod defaults;
 mod doctor;
+mod effort;
 mod limits;
 mod losses;
 mod manifests;
