@@ -287,7 +287,7 @@ spec:
           state: {terminated: {exitCode: {{ $code }}, reason: {{ if eq $code "0" }}Completed{{ else }}Error{{ end }}, startedAt: {{ $started | Quote }}, finishedAt: {{ $now | Quote }}}}
         {{ end }}
 ---
-# The kubelet's last word. It says it again when the server has died over it, which leaves a pod with grace 0.
+# The kubelet's last word.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -299,7 +299,7 @@ spec:
     - jq:
         operator: Exists
         key: |
-          select(.metadata.deletionTimestamp != null)
+          select(.metadata.deletionTimestamp != null and .metadata.deletionGracePeriodSeconds != 0)
           | select((.metadata.annotations // {})."sim.drainplan.dev/terminate" != "never")
           | select((.metadata.finalizers // []) == [])
   delay:
@@ -315,6 +315,30 @@ spec:
           | "\(floor)ms"
   steps:
   - delete: true
+---
+# The server sets the grace to 0 before it removes a pod, and leaves the pod so if it dies in between. Any update then removes the pod.
+# kwok deletes by name, which could hit the next pod of a StatefulSet, so this is a patch with the uid.
+apiVersion: kwok.x-k8s.io/v1alpha1
+kind: Stage
+metadata:
+  name: pod-confirm-again
+spec:
+  resourceRef: {apiGroup: v1, kind: Pod}
+  selector:
+    matchExpressions:
+    - jq:
+        operator: Exists
+        key: |
+          select(.metadata.deletionGracePeriodSeconds == 0)
+          | select((.metadata.annotations // {})."sim.drainplan.dev/terminate" != "never")
+          | select((.metadata.finalizers // []) == [])
+  delay: {durationMilliseconds: 1000}
+  steps:
+  - patch:
+      root: metadata
+      template: |
+        uid: {{ .metadata.uid | Quote }}
+        annotations: {sim.drainplan.dev/confirmed: "true"}
 ---
 # With a finalizer the object stays, its grace now 0: that pod is confirmed and left alone. What kubelets say of every pod
 # before that lasts then: its containers have ended, and its phase is a final one.
