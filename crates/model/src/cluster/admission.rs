@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::wire::selector_of;
 use super::{Pod, PodKey, Resources, Selector, Text};
 
-/// The objects that have a say about new pods. Only commands read them.
+/// The objects that have a say about new pods. The controller reads only the quotas.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Admission {
     pub webhooks: Vec<ClosedWebhook>,
@@ -86,6 +86,8 @@ pub struct Quota {
 }
 
 impl Quota {
+    pub const PLURAL: &str = "resourcequotas";
+
     /// Returns `None` for a quota that limits only other objects.
     #[must_use]
     pub fn of(object: &Value) -> Option<Self> {
@@ -117,15 +119,18 @@ impl Quota {
         }
     }
 
-    /// Returns an entry that certainly has no room for a second pod like this one.
+    /// Returns an entry that certainly has no room for a second pod like this one, even after the pods in `leaving` have gone.
     #[must_use]
-    pub fn exceeded_by_twin(&self, pod: &Pod) -> Option<&Text> {
+    pub fn exceeded_by_twin(&self, pod: &Pod, leaving: &[&Pod]) -> Option<&Text> {
+        if self.namespace != pod.namespace || self.has_scopes {
+            return None;
+        }
         let is_exceeded = |(entry, hard): &(&Text, i64)| {
-            Self::need(entry, pod)
-                .is_some_and(|need| need > 0 && self.used.amount(entry).saturating_add(need) > *hard)
+            let freed = leaving.iter().filter_map(|other| Self::need(entry, other));
+            let used = freed.fold(self.used.amount(entry), i64::saturating_sub);
+            Self::need(entry, pod).is_some_and(|need| need > 0 && used.saturating_add(need) > *hard)
         };
-        let (entry, _) = self.hard.iter().find(is_exceeded)?;
-        (self.namespace == pod.namespace && !self.has_scopes).then_some(entry)
+        self.hard.iter().find(is_exceeded).map(|(entry, _)| entry)
     }
 
     /// Returns the resource of a pod that an entry limits, such as `cpu` for `requests.cpu`, or `pods`.

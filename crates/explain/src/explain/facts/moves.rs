@@ -73,14 +73,27 @@ impl<'a> Owners<'a> {
 
     /// Returns the quota that would refuse the replacement of a pod in a later drain. During a drain, the ReplicaSet reports that itself.
     #[must_use]
-    pub fn full_quota(cluster: &Cluster, pod: &Pod) -> Option<String> {
-        let mut quotas =
-            cluster.intermediaries().admission.quotas.iter().filter(|it| it.namespace == pod.namespace);
-        let (quota, entry) = quotas.find_map(|quota| Some((&quota.name, quota.exceeded_by_twin(pod)?)))?;
-        let frees_room = |other: &Pod| other.moving.is_some() || (other.terminating() && !other.finished());
-        let is_lasting = !cluster.pods_in(&pod.namespace).any(|other| frees_room(other));
-        is_lasting
-            .then(|| format!("ResourceQuota {quota} has no room for a replacement beside the pod ({entry})"))
+    pub fn full_quota(cluster: &Cluster, pod: &Pod, clock: &Clock) -> Option<String> {
+        let quotas = &cluster.intermediaries().admission.quotas;
+        let mut full = quotas.iter().filter(|quota| quota.exceeded_by_twin(pod, &[]).is_some()).peekable();
+        full.peek()?;
+        let pods = cluster.pods_in(&pod.namespace).map(AsRef::as_ref);
+        let replaced: Vec<&Pod> = pods.filter(|other| Self::counts_twice(cluster, other, clock)).collect();
+        full.find_map(|quota| {
+            let entry = quota.exceeded_by_twin(pod, &replaced)?;
+            Some(format!(
+                "ResourceQuota {} has no room for a replacement beside the pod ({entry})",
+                quota.name
+            ))
+        })
+    }
+
+    /// Whether a quota counts both a pod that is leaving and its replacement. It counts no pod whose grace period has ended.
+    fn counts_twice(cluster: &Cluster, pod: &Pod, clock: &Clock) -> bool {
+        let is_leaving = pod.deletion.map_or(pod.moving.is_some(), |deletion| !clock.has_come(deletion.at));
+        is_leaving
+            && !pod.finished()
+            && Owners::of(cluster, pod).is_some_and(|owners| owners.has_all(cluster, |_| true))
     }
 
     /// Returns why a replacement does not start by itself.

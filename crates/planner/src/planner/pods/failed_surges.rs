@@ -48,7 +48,7 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
         let mut lacks_room = || {
             if draft.is_preflight() {
                 // It has its own search for room on nodes.
-                return Owners::full_quota(cluster, &judged.pod);
+                return Owners::full_quota(cluster, &judged.pod, ctx.explainer.clock());
             }
             let fits = !would_preempt(&judged.pod) && room.take(&judged.pod);
             (!fits).then(|| messages::NO_ROOM_FOR_MOVE.to_owned())

@@ -4,8 +4,8 @@ use super::surge::{Change, NOTHING};
 use super::*;
 use crate::api::{IntOrPercent, Outlook, PodPolicy};
 use crate::cluster::{
-    Autoscaler, ContainerTrouble, Intermediaries, Karpenter, Machine, NODE_POOL, NodeBudget, NodeTerm,
-    Placement, Protection, REMOVAL_TAINTS, RevisionService, Taint,
+    Admission, Autoscaler, ContainerTrouble, Deletion, Intermediaries, Karpenter, Machine, NODE_POOL,
+    NodeBudget, NodeTerm, Placement, Protection, Quota, REMOVAL_TAINTS, RevisionService, Taint,
 };
 use crate::explain::{Clock, Explainer};
 use crate::planner::{
@@ -458,6 +458,30 @@ fn the_preview_expects_starting_pods_to_be_ready() {
     let explainer = Explainer::new(&world.cluster, &world.memory, &clock, thresholds);
     let workloads = preview_moves(&explainer, &Helper::default(), world.cluster.nodes().map(AsRef::as_ref));
     assert!(matches!(&workloads[..], [HelpedWorkload { held_pods: 1, obstacle: None, .. }]), "{workloads:?}");
+}
+
+#[test]
+fn the_preview_counts_a_quota_without_the_pods_that_have_a_replacement() {
+    // `queue` and `mail` each have one lasting pod. A third pod of the namespace is terminating.
+    for (owner, grace_left, hard, is_full) in
+        [("mail", 10, 3, false), ("mail", 10, 2, true), ("mail", -10, 3, true), ("db", 10, 3, true)]
+    {
+        let mut world = nodes().deployment("queue", &["a"]).deployment_under("mail", &["b"], None);
+        let at = world.now + jiff::SignedDuration::from_secs(grace_left);
+        let deletion = Some(Deletion { at, grace_seconds: 30, cut_short: true });
+        world.cluster.apply_pod(Pod { deletion, ..pod("old", owner, Some("b")) });
+        let quota = json!({"metadata": {"namespace": "shop", "name": "cap"},
+            "spec": {"hard": {"pods": hard.to_string()}}, "status": {"used": {"pods": "3"}}});
+        let admission = Admission { quotas: Vec::from_iter(Quota::of(&quota)), ..Admission::default() };
+        world.cluster.set_intermediaries(Intermediaries { admission, ..Intermediaries::default() });
+        world.report_budgets();
+        let clock = Clock::new(world.now);
+        let explainer = Explainer::new(&world.cluster, &world.memory, &clock, &world.settings.thresholds);
+        let workloads =
+            preview_moves(&explainer, &Helper::default(), world.cluster.nodes().map(AsRef::as_ref));
+        let obstacle = workloads[0].obstacle.as_deref().unwrap_or_default();
+        assert_eq!(obstacle.contains("ResourceQuota cap"), is_full, "{owner}, {grace_left} s, {hard} pods");
+    }
 }
 
 #[test]

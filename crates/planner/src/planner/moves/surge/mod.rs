@@ -140,7 +140,7 @@ pub fn preview<'a>(
     let wanted = wanted::on(&scene, &nodes, &mut report);
     let cluster = scene.cluster;
     for pod in wanted.moves.iter().map(|it| it.pod) {
-        if let Some(why) = Owners::full_quota(cluster, pod) {
+        if let Some(why) = Owners::full_quota(cluster, pod, scene.clock) {
             report.of(cluster, pod).obstacle.get_or_insert(why);
         }
     }
