@@ -37,12 +37,14 @@ impl Foreseen {
         };
         let workloads = status.would_block.iter().filter_map(|entry| workload_of_entry(entry)).collect();
         let causes = status.would_block.iter().filter(|entry| workload_of_entry(entry).is_none());
-        Self {
-            problems,
-            causes: causes.map(|entry| with_words(cause_of_entry(entry))).collect(),
-            workloads,
-            omitted: 0,
+        let causes = causes.map(|entry| with_words(cause_of_entry(entry))).collect();
+        let mut foreseen = Self { problems, causes, workloads, omitted: 0 };
+        // `problems.omitted` counts the causes without words, and then those without a name.
+        if let Some(stored) = status.problems.as_ref().filter(|_| status.would_block.len() >= MAX_CAUSES) {
+            foreseen.omitted =
+                usize::try_from(stored.omitted).unwrap_or(0).saturating_sub(foreseen.unexplained());
         }
+        foreseen
     }
 
     /// Adds that nodes would be blocked. `explain` completes the words of the first cause with each reason, and then of the most frequent.

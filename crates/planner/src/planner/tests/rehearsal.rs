@@ -60,6 +60,7 @@ fn the_columns_and_conditions_name_each_budget_that_would_block() {
     let status = world.status("p");
     assert_eq!(status.blocked_on.as_deref(), Some("shop/db +104"));
     assert_eq!((status.would_block.len(), status.problems.as_ref().unwrap().omitted), (100, 101));
+    assert_eq!(Foreseen::as_written(status).omitted, 5, "a new leader counts as many");
     assert_eq!(failure(&weekly(&json!({}))), None);
 }
 
