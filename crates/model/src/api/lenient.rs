@@ -6,6 +6,7 @@
 //! - An unreadable time also counts as absent. Its clock then starts again, once, so its timeout still ends.
 //! - An unreadable `finishedAt` still means that the plan has ended.
 //! - An unknown phase of a node could mean anything, so the whole plan counts as unreadable.
+//! - So does a plan whose `notes` are no JSON, because without them it would forget a bad update.
 
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
@@ -85,5 +86,7 @@ mod tests {
         let node = json!({"name": "a", "phase": "Cooling", "podsLeft": 1, "podsEvicted": 0});
         let unknown = serde_json::from_value::<DrainPlanStatus>(json!({"nodes": [node]}));
         assert!(unknown.unwrap_err().to_string().contains("unknown variant `Cooling`"));
+        let cut = serde_json::from_value::<DrainPlanStatus>(json!({"notes": r#"{"worseNodes":["#}));
+        assert!(cut.unwrap_err().to_string().contains("status.notes"));
     }
 }
