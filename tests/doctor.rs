@@ -158,19 +158,24 @@ fn ends_with_what_was_not_checked() {
 fn passes_the_budget_of_a_part_that_its_chart_does_not_render() {
     let labels =
         |component| format!("app.kubernetes.io/instance: bus, app.kubernetes.io/component: {component}");
-    let chart = |selector: &str| {
+    let chart = |selector: &str, more: &str| {
         let of_brokers = budget("maxUnavailable: 1")
             .replace("app: web", selector)
             .replace("name: web", "name: bus-broker");
         Folder::new(
             "chart",
-            &[("all.yaml", &(deployment(3).replace("app: web", &labels("controller")) + &of_brokers))],
+            &[
+                ("all.yaml", &(deployment(3).replace("app: web", &labels("controller")) + &of_brokers)),
+                ("more.yaml", more),
+            ],
         )
     };
-    assert_eq!(chart(&labels("broker")).doctor(&["--strict"]).0, 0);
+    assert_eq!(chart(&labels("broker"), "").doctor(&["--strict"]).0, 0);
+    let custom = "{apiVersion: example.com/v1, kind: Brokers, metadata: {name: bus}}";
+    chart(&labels("broker"), custom).says(3, &["NoPods"]);
     let of_operator = labels("broker") + ", app.kubernetes.io/managed-by: operator";
     for unknown in [labels("controler"), of_operator] {
-        chart(&unknown).says(3, &["NoPods"]);
+        chart(&unknown, "").says(3, &["NoPods"]);
     }
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use anyhow::ensure;
 use jiff::Timestamp;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::environments::{self, Environment};
 use super::inputs::Inputs;
@@ -123,7 +123,7 @@ fn check(
         let mut services = pre_stop::services(&manifests);
         services.retain(|service| service.metadata.namespace.as_deref().is_some_and(is_selected));
         let cluster = manifests::cluster(&manifests, notes);
-        let (mut found, mut present) = examine(&cluster, &budgets, now);
+        let (mut found, mut present) = examine(&cluster, &budgets, &with_custom_resources(&manifests), now);
         let amounts = unknown_amounts(inputs, &manifests);
         if !amounts.is_empty() {
             for budget in budgets.keys().filter_map(|key| cluster.budget(key)) {
@@ -259,7 +259,22 @@ fn has_status(budget: &Pdb) -> bool {
     budget.status.observed_generation > 0 && !budget.behind()
 }
 
-fn examine(cluster: &Cluster, budgets: &Budgets, now: Timestamp) -> (Vec<Diagnosis>, Present) {
+/// Returns the namespaces in which an operator may create pods that the files do not show.
+fn with_custom_resources<'m>(manifests: &[&'m Manifest]) -> BTreeSet<&'m str> {
+    let is_custom = |object: &&Value| {
+        let group = object_fields::text(object, "/apiVersion").split_once('/').map_or("", |(group, _)| group);
+        group.contains('.') && !group.ends_with(".k8s.io")
+    };
+    let objects = manifests.iter().map(|of| &of.object).filter(is_custom);
+    objects.map(|object| object_fields::text(object, "/metadata/namespace")).collect()
+}
+
+fn examine(
+    cluster: &Cluster,
+    budgets: &Budgets,
+    operated: &BTreeSet<&str>,
+    now: Timestamp,
+) -> (Vec<Diagnosis>, Present) {
     let mut found = repairs::diagnose(cluster, budgets, now);
     // No controller has seen the pods that are made from templates.
     found.retain(|diagnosis| diagnosis.problem.finding != Finding::Stale);
@@ -277,7 +292,7 @@ fn examine(cluster: &Cluster, budgets: &Budgets, now: Timestamp) -> (Vec<Diagnos
     for budget in others.into_iter().filter(|budget| !mistaken.contains(&budget.key())) {
         let mut alike = by_selector.get(&(&budget.namespace, &budget.selector)).into_iter().flatten();
         let twin = alike.find(|other| other.name != budget.name).copied();
-        match without_pods(cluster, budget, twin, now) {
+        match without_pods(cluster, budget, twin, operated, now) {
             Assessment::Passes => {}
             Assessment::Blocks(diagnosis) => found.push(diagnosis),
             Assessment::BlocksNow(statement) => present.blocked_now.push(statement),
@@ -329,7 +344,13 @@ fn unknown(budget: &Pdb, reason: &'static str, why: &str) -> Assessment {
 }
 
 /// `twin` is another budget with the same selector.
-fn without_pods(cluster: &Cluster, budget: &Pdb, twin: Option<&Pdb>, now: Timestamp) -> Assessment {
+fn without_pods(
+    cluster: &Cluster,
+    budget: &Pdb,
+    twin: Option<&Pdb>,
+    operated: &BTreeSet<&str>,
+    now: Timestamp,
+) -> Assessment {
     let mut pods = budget::selected(cluster, budget).peekable();
     let has_templates = pods.peek().is_some();
     // A drain leaves the pods of DaemonSets where they are.
@@ -387,7 +408,7 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, twin: Option<&Pdb>, now: Timest
             Correction::OneAtATime,
         );
     }
-    if is_for_absent_part(cluster, budget) {
+    if !operated.contains(&*budget.namespace) && is_for_absent_part(cluster, budget) {
         return Assessment::Passes;
     }
     unknown(budget, "NoPods", "No workload in the files has a pod that it selects")
