@@ -6,6 +6,7 @@ mod cpu;
 mod upgrades;
 mod yardstick;
 
+use std::ops::ControlFlow;
 use std::process::{Command, ExitCode, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
@@ -77,7 +78,7 @@ fn plan(cluster: Cluster, pace: &Value, repeats: u32) -> Result<f64> {
         assumptions: Assumptions::default(),
     };
     let seconds = least_time(repeats, || {
-        expected_course(&question)
+        expected_course(&question, &mut |_, _| ControlFlow::Continue(()), None)
             .and_then(|course| course.ends_at)
             .map(drop)
             .context("the plan does not end")

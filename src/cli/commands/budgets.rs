@@ -10,8 +10,7 @@ use crate::cli::read::source::Source;
 use crate::cli::terminal::output::{Exit, Outcome};
 use crate::cli::terminal::table::{self, Table};
 use crate::cluster::{Cluster, Pdb, Text};
-use crate::explain::{BudgetProblem, Clock, Explainer, Thresholds};
-use crate::memory::Memory;
+use crate::explain::{BudgetProblem, Clock, Explainer};
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]
@@ -70,8 +69,6 @@ pub async fn run(global: &Global) -> anyhow::Result<Outcome> {
 
 /// Returns the report, and whether a finding blocks evictions.
 pub fn report(cluster: &Cluster, scope: &Scope, now: Timestamp) -> (BudgetsReport, bool) {
-    let thresholds = Thresholds::default();
-    let memory = Memory::default();
     let clock = Clock::new(now);
     let mut budgets: Vec<&Pdb> =
         cluster.budgets().map(AsRef::as_ref).filter(|budget| scope.contains(&budget.namespace)).collect();
@@ -80,7 +77,7 @@ pub fn report(cluster: &Cluster, scope: &Scope, now: Timestamp) -> (BudgetsRepor
     let mut blocked = false;
     for budgets in budgets.chunk_by(|a, b| a.namespace == b.namespace) {
         // An explainer keeps what it has found out about the namespace.
-        let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+        let explainer = Explainer::without_memory(cluster, &clock);
         for budget in budgets {
             let found = explainer.problems(budget);
             blocked |= found.iter().any(|found| found.finding.blocks_drains());

@@ -12,8 +12,7 @@ use super::events::{RENEWAL, Series, hash};
 use crate::api::{EventReason, Finding, Reason};
 use crate::budget::scales_of;
 use crate::cluster::{BudgetKey, Cluster, OwnerRef, Text};
-use crate::explain::{BudgetProblem, Clock, Explainer, Thresholds};
-use crate::memory::Memory;
+use crate::explain::{BudgetProblem, Clock, Explainer};
 use crate::other_drains::nodes_held_by;
 use crate::planner::{PlanEvent, Severity, Subject};
 use crate::reconciler::Now;
@@ -124,10 +123,8 @@ impl BudgetReview {
             self.started = now.steady;
             self.due = now.steady + pause.clamp(MIN_PAUSE, MAX_PAUSE).min(self.interval / 4);
         }
-        let memory = Memory::default();
-        let thresholds = Thresholds::default();
         let clock = Clock::new(now.wall);
-        let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+        let explainer = Explainer::without_memory(cluster, &clock);
         let mut scales = Vec::new();
         for key in self.left.split_off(self.left.len().saturating_sub(STEP)) {
             let Some(budget) = cluster.budget(&key) else { continue };

@@ -14,7 +14,7 @@ use tokio::time::Instant;
 use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, StallReason, WarningReason};
 use crate::cluster::Cluster;
 use crate::explain::allows_deletions;
-use crate::forecast::{Assumptions, Question, Watch, watch_compared_course};
+use crate::forecast::{Assumptions, Question, Watch, expected_course};
 use crate::memory::ExpectedCourse;
 use crate::planner::Settings;
 use crate::reconciler::Reconciler;
@@ -217,7 +217,7 @@ fn course_within(question: &Question, limit: Duration, compares: bool) -> Option
         is_late = flow.is_break();
         flow
     };
-    let course = watch_compared_course(question, own, compares.then_some(fastest));
+    let course = expected_course(question, own, compares.then_some(fastest));
     let why = || format!("its simulation takes longer than {} s", limit.as_secs());
     if is_late { Some(ExpectedCourse::declined(why())) } else { course }
 }

@@ -3,7 +3,7 @@
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 
 use foldhash::HashMap;
 use jiff::Timestamp;
@@ -62,6 +62,14 @@ pub struct FollowUp {
 }
 
 impl<'a> Explainer<'a> {
+    /// Returns an explainer for a reader who has sent no request, such as a command. It has the default thresholds.
+    #[must_use]
+    pub fn without_memory(cluster: &'a Cluster, clock: &'a Clock) -> Self {
+        static DEFAULTS: LazyLock<(Memory, Thresholds)> = LazyLock::new(Default::default);
+        let (memory, thresholds) = &*DEFAULTS;
+        Self::new(cluster, memory, clock, thresholds)
+    }
+
     #[must_use]
     pub fn new(
         cluster: &'a Cluster,

@@ -22,10 +22,7 @@ pub use answer::verdict::{NotChecked, Verdict};
 pub use courses::limits::Limit;
 pub use courses::plan::Watch;
 pub use findings::unread::describe_absent;
-pub use plan::{
-    NoForecast, expected_course, forecast, forecast_on, verdict, watch, watch_compared_course,
-    watch_expected_course,
-};
+pub use plan::{NoForecast, expected_course, forecast, forecast_on, verdict, watch};
 pub use question::overlay::{lay_over, new_plan};
 pub use question::plan::{Assumptions, Question};
 pub use trials::budgets::{Unavailable, patch};

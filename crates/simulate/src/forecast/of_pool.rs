@@ -17,8 +17,7 @@ use super::trials::evidence::Evidence;
 use super::trials::simulator::{PoolTrials, Simulator};
 use crate::api::{Command, Remedy};
 use crate::cluster::{BudgetKey, Text};
-use crate::explain::{Clock, Explainer, Need, Thresholds, policy_of_helper};
-use crate::memory::Memory;
+use crate::explain::{Clock, Explainer, Need, policy_of_helper};
 use crate::planner::{HelpedWorkload, Helper, NO_DELETION_IN_SERVICE, preview_moves, remedies};
 
 /// Returns the forecast of a pool, and how many nodes an autoscaler is expected to add.
@@ -123,9 +122,8 @@ fn workloads(
     held: &BTreeSet<BudgetKey>,
 ) -> Vec<HelpedWorkload> {
     let cluster = &*simulator.before;
-    let (memory, clock, thresholds) =
-        (Memory::default(), Clock::new(simulator.question.now), Thresholds::default());
-    let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+    let clock = Clock::new(simulator.question.now);
+    let explainer = Explainer::without_memory(cluster, &clock);
     let mut workloads = preview_moves(&explainer, helper, pool.nodes.iter().map(|node| &***node));
     let mut known: BTreeSet<(Text, Text)> =
         workloads.iter().map(|it| (it.namespace.clone(), it.name.clone())).collect();

@@ -218,19 +218,9 @@ pub fn watch(question: &Question, watch: Watch<'_>) -> Result<Forecast, NoForeca
     Ok(report(plan, question, course, costs))
 }
 
-/// Answers only how the plan will go, which is faster.
-#[must_use]
-pub fn expected_course(question: &Question) -> Option<ExpectedCourse> {
-    watch_expected_course(question, &mut |_, _| ControlFlow::Continue(()))
-}
-
-/// Answers like [`expected_course`]. `watch` may look at each step.
-pub fn watch_expected_course(question: &Question, watch: Watch<'_>) -> Option<ExpectedCourse> {
-    watch_compared_course(question, watch, None)
-}
-
-/// Answers like [`watch_expected_course`]. With `fastest`, a plan that ends is simulated once more, in the fastest order.
-pub fn watch_compared_course(
+/// Answers only how the plan will go, which is faster. `watch` may look at each step. With `fastest`, a plan that ends is simulated once
+/// more, in the fastest order.
+pub fn expected_course(
     question: &Question,
     watch: Watch<'_>,
     fastest: Option<Watch<'_>>,

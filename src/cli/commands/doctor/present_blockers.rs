@@ -12,8 +12,8 @@ use crate::api::{
 };
 use crate::budget;
 use crate::cluster::{Cluster, ObjectKind, Pdb, Pod, PodKey, System};
-use crate::explain::{Clock, Explainer, Thresholds, Wait};
-use crate::memory::Memory;
+use crate::explain::{Clock, Explainer, Wait};
+use crate::memory::Attempts;
 use crate::planner::{cause_of_end, decide_moves, extra_replica};
 
 /// How many Ready and unready pods of a budget are judged. The others wait for the same reason.
@@ -78,10 +78,8 @@ impl Present {
         found: &[Diagnosis],
         now: Timestamp,
     ) -> Self {
-        let memory = Memory::default();
-        let thresholds = Thresholds::default();
         let clock = Clock::new(now);
-        let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+        let explainer = Explainer::without_memory(cluster, &clock);
         // Healthy pods may be blocked still when the unready ones can go.
         let mistaken = found.iter().filter(|of| of.problem.finding != Finding::BlocksUnhealthy);
         let mistaken: foldhash::HashSet<_> = mistaken.map(|of| &of.budget).collect();
@@ -89,7 +87,8 @@ impl Present {
         for budget in budgets.filter(|budget| !mistaken.contains(&budget.key())) {
             present.judge(cluster, &explainer, budget);
         }
-        for (PodKey { namespace, name }, end) in decide_moves(&explainer, &memory.attempts, None).endings {
+        for (PodKey { namespace, name }, end) in decide_moves(&explainer, &Attempts::default(), None).endings
+        {
             let cause = cause_of_end(&end);
             present
                 .overdue_moves

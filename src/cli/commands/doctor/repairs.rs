@@ -13,8 +13,7 @@ use serde_json::{Value, json};
 use crate::api::Finding;
 use crate::budget;
 use crate::cluster::{BudgetKey, Cluster, ObjectEvent, ObjectKind, Pdb, Pod, Text, WireObject};
-use crate::explain::{BudgetProblem, Clock, Explainer, Thresholds};
-use crate::memory::Memory;
+use crate::explain::{BudgetProblem, Clock, Explainer};
 
 /// The fields of a spec that a repair may change.
 const FIELDS: [&str; 4] = ["maxUnavailable", "minAvailable", "selector", "unhealthyPodEvictionPolicy"];
@@ -160,10 +159,8 @@ struct Patient {
 impl Patient {
     /// Calls a function with the explanations of this copy.
     fn explain<T>(&self, read: impl FnOnce(&Explainer<'_>) -> T) -> T {
-        let memory = Memory::default();
-        let thresholds = Thresholds::default();
         let clock = Clock::new(self.now);
-        read(&Explainer::new(&self.cluster, &memory, &clock, &thresholds))
+        read(&Explainer::without_memory(&self.cluster, &clock))
     }
 
     /// Whether a budget selects a pod.

@@ -8,15 +8,12 @@ use crate::api::{Loss, PodPolicy};
 use crate::cli::terminal::table::names;
 use crate::cluster::{Cluster, Pod};
 use crate::explain::losses::losses;
-use crate::explain::{Clock, Explainer, PodLoss, Thresholds, Treatment};
-use crate::memory::Memory;
+use crate::explain::{Clock, Explainer, PodLoss, Treatment};
 
 /// Returns the pods that have to leave a node.
 pub fn leaving<'c>(cluster: &'c Cluster, node: &'c str, policy: &PodPolicy) -> Vec<&'c Pod> {
     let clock = Clock::new(Timestamp::now());
-    let memory = Memory::default();
-    let thresholds = Thresholds::default();
-    let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+    let explainer = Explainer::without_memory(cluster, &clock);
     let pods = cluster.pods_on(node).map(AsRef::as_ref);
     pods.filter(|pod| explainer.judge(pod, policy).treatment != Treatment::Ignore).collect()
 }

@@ -9,8 +9,7 @@ use crate::api::{Loss, PodPolicy};
 use crate::cli::args::drain::Drain;
 use crate::cli::terminal::table::names;
 use crate::cluster::{Cluster, Pod};
-use crate::explain::{Clock, Explainer, Thresholds, Treatment};
-use crate::memory::Memory;
+use crate::explain::{Clock, Explainer, Treatment};
 
 /// Returns what is missing for which node.
 pub fn find(
@@ -20,9 +19,7 @@ pub fn find(
     policy: &PodPolicy,
 ) -> BTreeMap<String, String> {
     let clock = Clock::new(Timestamp::now());
-    let memory = Memory::default();
-    let thresholds = Thresholds::default();
-    let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+    let explainer = Explainer::without_memory(cluster, &clock);
     let problem = |node: &String| {
         let mut of_daemon_sets = Vec::new();
         let mut refused: BTreeMap<Loss, Vec<String>> = BTreeMap::new();

@@ -1,7 +1,5 @@
 //! The text of `kubectl drainplan forecast`.
 
-use std::collections::BTreeMap;
-
 use jiff::Timestamp;
 
 use crate::api::words::{MAX_NAMES, count};
@@ -70,10 +68,7 @@ fn node_row(node: &NodeForecast, time: &impl Fn(Option<Timestamp>) -> String) ->
     if node.blocked {
         return [node.name.as_str(), "-", "-", "-", "blocked"].map(str::to_owned).to_vec();
     }
-    let takes = match (node.starts_at, node.ends_at) {
-        (Some(start), Some(end)) => span(end.duration_since(start).as_secs()),
-        _ => "-".to_owned(),
-    };
+    let takes = node.seconds().map_or_else(|| "-".to_owned(), span);
     let waits = match &node.reason {
         Some(reason) => format!("no drain ({reason})"),
         None => waits(node),
@@ -183,12 +178,7 @@ fn headline(forecast: &Forecast, wording: &Wording) -> String {
 
 /// Returns what a node waits for, the longest first.
 fn waits(node: &NodeForecast) -> String {
-    let mut sums: BTreeMap<&str, i64> = BTreeMap::new();
-    for wait in &node.waits {
-        let cause = wait.budget.as_deref().unwrap_or(&wait.reason);
-        *sums.entry(cause).or_default() += wait.until.duration_since(wait.from).as_secs();
-    }
-    let mut sums: Vec<(&str, i64)> = sums.into_iter().collect();
+    let mut sums = Vec::from_iter(node.seconds_by_cause());
     sums.sort_by_key(|(cause, seconds)| (-seconds, *cause));
     let sums: Vec<String> =
         sums.iter().map(|(cause, seconds)| format!("{cause} {}", span(*seconds))).collect();

@@ -17,10 +17,10 @@ use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, warn};
 use crate::cli::terminal::table::{self, Table, paragraph};
 use crate::cluster::{Claim, Cluster, DrainSign};
-use crate::explain::{Clock, Explainer, Thresholds};
+use crate::explain::{Clock, Explainer};
 use crate::forecast::span;
 use crate::forecast::upgrade::Provider;
-use crate::memory::Memory;
+use crate::memory::Attempts;
 use crate::other_drains::{Blocker, MarkedNode, Stuck};
 use crate::planner::{CordonedNode, decide_moves, remedies};
 
@@ -84,9 +84,9 @@ struct PodReport {
 }
 
 fn has_overdue_move(cluster: &Cluster, now: Timestamp) -> bool {
-    let (memory, clock, thresholds) = (Memory::default(), Clock::new(now), Thresholds::default());
-    let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
-    !decide_moves(&explainer, &memory.attempts, None).endings.is_empty()
+    let clock = Clock::new(now);
+    let explainer = Explainer::without_memory(cluster, &clock);
+    !decide_moves(&explainer, &Attempts::default(), None).endings.is_empty()
 }
 
 pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {
@@ -156,10 +156,8 @@ impl DrainsReport {
             })
         });
         let mut nodes: Vec<NodeReport> = ours.collect();
-        let memory = Memory::default();
-        let thresholds = Thresholds::default();
         let clock = Clock::new(now);
-        let explainer = Explainer::new(cluster, &memory, &clock, &thresholds).with_jobs_in(None);
+        let explainer = Explainer::without_memory(cluster, &clock).with_jobs_in(None);
         let mut stuck = BTreeMap::new();
         // `kubectl drainplan drain` has no status that would explain its pods.
         let commands = cluster

@@ -1,5 +1,7 @@
 //! The forecast of a plan, as people and programs read it.
 
+use std::collections::BTreeMap;
+
 use jiff::{SignedDuration, Timestamp};
 use serde::Serialize;
 
@@ -165,6 +167,23 @@ pub struct NodeForecast {
     pub waits: Vec<Wait>,
 }
 
+impl NodeForecast {
+    #[must_use]
+    pub fn seconds(&self) -> Option<i64> {
+        Some(self.ends_at?.duration_since(self.starts_at?).as_secs())
+    }
+
+    /// Returns the seconds for which it waits for each cause.
+    #[must_use]
+    pub fn seconds_by_cause(&self) -> BTreeMap<&str, i64> {
+        let mut sums = BTreeMap::new();
+        for wait in &self.waits {
+            *sums.entry(wait.cause()).or_default() += wait.until.duration_since(wait.from).as_secs();
+        }
+        sums
+    }
+}
+
 /// A time in which pods of a node wait.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -176,6 +195,13 @@ pub struct Wait {
     pub budget: Option<String>,
     pub pods: usize,
     pub message: String,
+}
+
+impl Wait {
+    /// Returns the budget, or else the reason.
+    pub(crate) fn cause(&self) -> &str {
+        self.budget.as_ref().unwrap_or(&self.reason)
+    }
 }
 
 /// A budget that nodes wait on.

@@ -7,8 +7,7 @@ use jiff::Timestamp;
 
 use crate::api::{PodPolicy, Problem};
 use crate::cluster::{BudgetKey, Cluster, Node};
-use crate::explain::{Clock, Explainer, Thresholds};
-use crate::memory::Memory;
+use crate::explain::{Clock, Explainer};
 use crate::planner::remedies;
 
 /// Returns one error for each such budget with a pod on these nodes.
@@ -18,8 +17,8 @@ pub fn blockers<'c>(
     policy: &PodPolicy,
     now: Timestamp,
 ) -> BTreeMap<BudgetKey, Problem> {
-    let (memory, clock, thresholds) = (Memory::default(), Clock::new(now), Thresholds::default());
-    let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+    let clock = Clock::new(now);
+    let explainer = Explainer::without_memory(cluster, &clock);
     let mut found: BTreeMap<BudgetKey, Problem> = BTreeMap::new();
     for pod in nodes.flat_map(|node| cluster.pods_on(&node.name)) {
         let Some(wait) = explainer.wait_at_minimum(pod, policy) else { continue };

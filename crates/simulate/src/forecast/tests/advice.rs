@@ -6,7 +6,7 @@ use std::sync::Mutex;
 use serde_json::{Value, json};
 
 use super::{Objects, over};
-use crate::forecast::{Progress, Question, Workers, forecast, forecast_on, watch_compared_course};
+use crate::forecast::{Progress, Question, Workers, expected_course, forecast, forecast_on};
 
 /// Workers that only pretend to be many. They record the size of each batch, and the progress.
 #[derive(Default)]
@@ -81,7 +81,7 @@ fn only_a_large_saving_of_the_fastest_order_is_worth_a_hint() {
     let saving = |question: &Question| {
         let (mut own, mut fastest) =
             (|_: &_, _: &_| ControlFlow::Continue(()), |_: &_, _: &_| ControlFlow::Continue(()));
-        watch_compared_course(question, &mut own, Some(&mut fastest)).unwrap().fastest_saves
+        expected_course(question, &mut own, Some(&mut fastest)).unwrap().fastest_saves
     };
     let slow = fleet(100, json!({}));
     assert_eq!(saving(&slow).unwrap().seconds, forecast(&slow).unwrap().faster_by[0].seconds);

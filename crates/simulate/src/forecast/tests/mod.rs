@@ -349,7 +349,7 @@ fn declines_only_for_plans_that_a_huge_workload_matters_to() {
                together";
     assert_eq!(declined(&cluster().ask(&over(&["b"]))), format!("no forecast for DrainPlan p: {why}"));
     assert_eq!(
-        expected_course(&cluster().ask(&over(&["b"]))),
+        expected_course(&cluster().ask(&over(&["b"])), &mut |_, _| ControlFlow::Continue(()), None),
         Some(ExpectedCourse::declined(why.to_owned()))
     );
     let without = forecast(&cluster().wanting("big", 2).ask(&over(&["a"]))).unwrap();
@@ -562,10 +562,14 @@ fn a_day_without_a_change_takes_few_steps() {
         spec["pace"] = json!({"soak": soak});
         let question = Objects::nodes(&["a", "b", "spare"]).service("web", &["a", "b"], 5).ask(&spec);
         let mut steps = 0;
-        let course = watch_expected_course(&question, &mut |_, _| {
-            steps += 1;
-            ControlFlow::Continue(())
-        });
+        let course = expected_course(
+            &question,
+            &mut |_, _| {
+                steps += 1;
+                ControlFlow::Continue(())
+            },
+            None,
+        );
         (steps, course.unwrap().ends_at.unwrap().duration_since(NOW).as_mins())
     };
     let ((short, _), (long, minutes)) = (steps("1m"), steps("24h"));

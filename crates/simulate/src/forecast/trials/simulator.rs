@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::workers::{Progress, Workers};
 use crate::api::names;
 use crate::cluster::{BudgetKey, Cluster, NODE_POOL, Node, Pdb, Pod, Text};
-use crate::explain::{Clock, Explainer, Need, Thresholds};
+use crate::explain::{Clock, Explainer, Need};
 use crate::forecast::answer::upgrade::Effort;
 use crate::forecast::courses::causes::Causes;
 use crate::forecast::courses::limits::{self, Bounded, Limit};
@@ -18,7 +18,6 @@ use crate::forecast::question::pod_times::Learner;
 use crate::forecast::question::pool::{Pool, UpgradeQuestion};
 use crate::forecast::question::providers::Provider;
 use crate::forecast::question::strategy::NewNodes;
-use crate::memory::Memory;
 use crate::planner::{Helper, has_foreign_hold};
 use crate::simulate::Rewindable;
 
@@ -99,9 +98,8 @@ impl<'q> PoolTrials<'q> {
     /// Whether the helper would move or restart a pod that its PDB holds.
     pub fn gets_help(&self, pod: &Pod) -> bool {
         let Some((helper, _)) = &self.helper else { return false };
-        let (memory, clock, thresholds) =
-            (Memory::default(), Clock::new(self.simulator.question.now), Thresholds::default());
-        let explainer = Explainer::new(self.cluster, &memory, &clock, &thresholds);
+        let clock = Clock::new(self.simulator.question.now);
+        let explainer = Explainer::without_memory(self.cluster, &clock);
         let restart = || explainer.restart_if_held(pod, &helper.policy_to_delete());
         explainer.gets_help(pod, Need::ExtraPod) || restart().is_some_and(|it| it.is_granted())
     }

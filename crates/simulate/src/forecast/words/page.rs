@@ -92,7 +92,7 @@ fn answer(forecast: &Forecast) -> String {
 fn causes(forecast: &Forecast) -> BTreeMap<String, usize> {
     let budgets = forecast.budgets.iter().map(|budget| format!("{}/{}", budget.namespace, budget.name));
     let waits = forecast.nodes.iter().filter(|node| !node.blocked).flat_map(|node| &node.waits);
-    let others = waits.map(|wait| wait.budget.clone().unwrap_or_else(|| wait.reason.clone()));
+    let others = waits.map(|wait| wait.cause().to_owned());
     let mut numbers = BTreeMap::new();
     for cause in budgets.chain(others) {
         let next = numbers.len();
@@ -128,8 +128,7 @@ fn timeline(
     for node in forecast.nodes.iter().filter(|node| !node.blocked) {
         let (Some(from), Some(until)) = (node.starts_at, node.ends_at) else { continue };
         let waits = node.waits.iter().map(|wait| {
-            let number =
-                causes.get(wait.budget.as_ref().unwrap_or(&wait.reason)).copied().unwrap_or_default();
+            let number = causes.get(wait.cause()).copied().unwrap_or_default();
             bar(&format!("c{}", number % COLOURS), wait.from, wait.until, 4)
         });
         let _ = writeln!(
@@ -181,14 +180,10 @@ fn idle_end(forecast: &Forecast, last: Timestamp) -> String {
 
 /// Returns how long a node takes, and how long it waits for what.
 fn sums(node: &NodeForecast, causes: &BTreeMap<String, usize>) -> String {
-    let takes = node.starts_at.zip(node.ends_at).map(|(start, end)| end.duration_since(start).as_secs());
-    let mut sums: BTreeMap<usize, i64> = BTreeMap::new();
-    for wait in &node.waits {
-        let number = causes.get(wait.budget.as_ref().unwrap_or(&wait.reason)).copied().unwrap_or_default();
-        *sums.entry(number).or_default() += wait.until.duration_since(wait.from).as_secs();
-    }
+    let numbered = |(cause, seconds): (&str, i64)| (causes.get(cause).copied().unwrap_or_default(), seconds);
+    let sums: BTreeMap<usize, i64> = node.seconds_by_cause().into_iter().map(numbered).collect();
     let sums = sums.into_iter().map(|(number, seconds)| format!(" {} {}", key(number), span(seconds)));
-    format!("{}{}", span(takes.unwrap_or_default()), sums.collect::<String>())
+    format!("{}{}", span(node.seconds().unwrap_or_default()), sums.collect::<String>())
 }
 
 fn blocked(forecast: &Forecast) -> String {
