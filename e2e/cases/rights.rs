@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodeReason, PlanPhase, WaitingPod};
-use harness::{CaseEnv, Custom, PlanRun, Template, cordoned, in_effect};
+use drainplan::api::{DrainPlanStatus, NodeReason, PlanPhase, WaitingPod};
+use harness::{CaseEnv, Check, Custom, PlanRun, Template, cordoned, in_effect};
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::rbac::v1::ClusterRole;
 use kube::api::{Patch, PatchParams, PostParams};
@@ -20,6 +20,7 @@ pub fn cases() -> Vec<Case> {
         alone!(23, touches_no_node_without_permission_to_evict),
         alone!(25, uncordons_when_permission_to_evict_is_removed),
         alone!(281, releases_a_plan_without_permission_to_clear_conditions),
+        alone!(583, a_waiting_plan_says_that_it_cannot_read_quotas),
         slow!(206, judges_budgets_without_permission_to_read_scales),
     ]
 }
@@ -139,18 +140,45 @@ async fn releases_a_plan_without_permission_to_clear_conditions(env: CaseEnv) ->
     env.node_becomes(a, false, &[]).await
 }
 
+/// Without permission to list ResourceQuotas, a plan that would move pods has a warning. It ends with the permission.
+async fn a_waiting_plan_says_that_it_cannot_read_quotas(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 110).await?;
+    let mut spec = super::surge::with_surge(&nodes, "15m");
+    let opens = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(12);
+    spec["windows"] = json!([{"schedule": opens.strftime("0 %H * * *").to_string(), "duration": "8h"}]);
+    let warns = |status: &DrainPlanStatus| status.warnings.iter().any(|it| it.reason == "QuotasUnread");
+
+    TO_READ_QUOTAS.take(&env).await?;
+    let tried = async {
+        forgotten(&env).await?;
+        let plan = env.plan("plan", spec).await?;
+        plan.shows("the unread quotas", TIMEOUT, warns).await?;
+        anyhow::Ok(plan)
+    };
+    let tried = tried.await;
+    TO_READ_QUOTAS.give_back(&env).await?;
+    let plan = tried?;
+    plan.until("no warning", TIMEOUT, |status| {
+        if warns(status) { Check::NotYet("it has the warning".to_owned()) } else { Check::Found(()) }
+    })
+    .await?;
+    plan.delete().await?;
+    plan.gone(TIMEOUT).await
+}
+
 const ROLE: &str = "drainplan-controller";
 
 /// A rule of the controller's role.
 struct Right {
     groups: &'static str,
     resources: &'static str,
-    verb: &'static str,
+    verbs: &'static [&'static str],
 }
 
-const TO_EVICT: Right = Right { groups: "", resources: "pods/eviction", verb: "create" };
-const TO_READ_SCALES: Right = Right { groups: "*", resources: "*/scale", verb: "get" };
-const TO_WRITE_CONDITIONS: Right = Right { groups: "", resources: "nodes/status", verb: "patch" };
+const TO_EVICT: Right = Right { groups: "", resources: "pods/eviction", verbs: &["create"] };
+const TO_READ_SCALES: Right = Right { groups: "*", resources: "*/scale", verbs: &["get"] };
+const TO_READ_QUOTAS: Right = Right { groups: "", resources: "resourcequotas", verbs: &["list", "watch"] };
+const TO_WRITE_CONDITIONS: Right = Right { groups: "", resources: "nodes/status", verbs: &["patch"] };
 
 impl Right {
     /// Removes the rule and waits until the server applies that.
@@ -166,7 +194,7 @@ impl Right {
 
     async fn give_back(&self, env: &CaseEnv) -> Result<()> {
         let (roles, mut role) = role(env).await?;
-        let rule = json!({"apiGroups": [self.groups], "resources": [self.resources], "verbs": [self.verb]});
+        let rule = json!({"apiGroups": [self.groups], "resources": [self.resources], "verbs": self.verbs});
         role.rules.as_mut().context("the role has no rules")?.push(serde_json::from_value(rule)?);
         roles.replace(ROLE, &PostParams::default(), &role).await?;
         in_effect::rules(env.client()).await

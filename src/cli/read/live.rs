@@ -21,14 +21,13 @@ use crate::cli::args::connection::Connection;
 use crate::cli::args::{Global, Scope};
 use crate::cli::terminal::output::warn;
 use crate::cli::terminal::screen::Spinner;
-use crate::cluster::{Cluster, Files, Intermediaries, Text, kinds};
+use crate::cluster::{Cluster, Files, Intermediaries, Quota, Text, kinds};
 use crate::controller::transport::connection::url_path::segment;
 use crate::controller::transport::connection::{NoConfiguration, Pings, Target};
 use crate::controller::transport::{intermediaries, scales};
 
 /// The user agent, which the audit log shows.
 pub const USER_AGENT: &str = concat!("kubectl-drainplan/", env!("CARGO_PKG_VERSION"));
-pub const QUOTAS: &str = "resourcequotas";
 /// How many scales are read at the same time.
 const MAX_PARALLEL: usize = 8;
 /// A kind whose page takes longer counts as not read.
@@ -168,7 +167,7 @@ impl Live {
     pub async fn read_quotas(&self, cluster: &mut Cluster) {
         let mut known = cluster.intermediaries().clone();
         known.admission.quotas =
-            self.read_dumped(cluster, |kind| kind.plural == QUOTAS).await.admission.quotas;
+            self.read_dumped(cluster, |kind| kind.plural == Quota::PLURAL).await.admission.quotas;
         cluster.set_intermediaries(known);
     }
 

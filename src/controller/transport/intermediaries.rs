@@ -25,7 +25,7 @@ use super::connection::url_path::segment;
 use super::observation::Observation;
 use crate::cluster::{
     Admission, Autoscaler, Autoscalers, Intermediaries, LoadBalancer, Quota, RevisionService, Selector,
-    Webhook,
+    Unread, Webhook,
 };
 
 /// How often the webhooks are read without a change of their configurations, because their Services may have changed.
@@ -71,11 +71,12 @@ struct Entries<K, T> {
     listed: BTreeMap<String, T>,
     /// Whether the first list has ended or failed.
     was_tried: bool,
+    was_listed: bool,
 }
 
 impl<K: Resource, T: Clone + PartialEq> Entries<K, T> {
     fn new(entry: fn(&K) -> Option<T>) -> Self {
-        Self { entry, known: BTreeMap::new(), listed: BTreeMap::new(), was_tried: false }
+        Self { entry, known: BTreeMap::new(), listed: BTreeMap::new(), was_tried: false, was_listed: false }
     }
 
     /// Takes in an event. Returns false if nothing has changed that matters, as after new metrics of an autoscaler.
@@ -91,7 +92,7 @@ impl<K: Resource, T: Clone + PartialEq> Entries<K, T> {
             }
             Ok(Event::InitDone) => {
                 self.known = std::mem::take(&mut self.listed);
-                self.was_tried = true;
+                (self.was_tried, self.was_listed) = (true, true);
                 true
             }
             Ok(Event::Apply(object)) => {
@@ -139,6 +140,7 @@ pub async fn watch(
     quota_turn.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let mut has_new_quotas = false;
     let mut sent = Intermediaries::default();
+    let mut lacked_quotas = false;
     let mut reading = tokio::time::interval(INTERVAL);
     reading.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let mut known_webhooks = Vec::new();
@@ -188,6 +190,11 @@ pub async fn watch(
         if present != sent {
             sent = present.clone();
             let _ = sender.send(Observation::Intermediaries(present)).await;
+        }
+        let lacks_quotas = quotas.was_tried && !quotas.was_listed;
+        if lacks_quotas != std::mem::replace(&mut lacked_quotas, lacks_quotas) {
+            let kinds = lacks_quotas.then(|| Quota::PLURAL.to_owned()).into_iter().collect();
+            let _ = sender.send(Observation::Unread(Unread { kinds, ..Unread::default() })).await;
         }
         if webhooks_tried && autoscalers.was_tried && special_services.was_tried && quotas.was_tried {
             were_read.cancel();

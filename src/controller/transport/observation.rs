@@ -8,7 +8,7 @@ use kube::core::DeserializeGuard;
 use kube::runtime::watcher::Event;
 
 use crate::api::DrainPlan;
-use crate::cluster::{Devices, Intermediaries, ObjectEvent, ObjectKind};
+use crate::cluster::{Devices, Intermediaries, ObjectEvent, ObjectKind, Unread};
 use crate::controller::process::metrics::{Metrics, PLAN_KIND};
 use crate::planner::UnreadablePlan;
 use crate::reconciler::{Now, ObservedPlan, PlanChange, Reconciler};
@@ -21,6 +21,7 @@ pub enum Observation {
     },
     Plan(Box<Event<DeserializeGuard<DrainPlan>>>),
     Intermediaries(Intermediaries),
+    Unread(Unread),
     Devices(Devices),
     Karpenter(Option<Arc<Karpenter>>),
     /// The watch of this kind may miss changes from now on.
@@ -38,6 +39,7 @@ impl Observation {
             }
             Self::Plan(event) => matches!(**event, Event::InitDone).then_some(PLAN_KIND),
             Self::Intermediaries(_)
+            | Self::Unread(_)
             | Self::Devices(_)
             | Self::Karpenter(_)
             | Self::WatchInterrupted(_)
@@ -53,6 +55,7 @@ impl Observation {
                 reconciler.observe_plan(plan_change(*event, metrics), now);
             }
             Self::Intermediaries(all) => drop(reconciler.observe(ObjectEvent::Intermediaries(all), now)),
+            Self::Unread(gaps) => drop(reconciler.observe(ObjectEvent::Unread(gaps), now)),
             Self::Devices(all) => drop(reconciler.observe(ObjectEvent::Devices(all), now)),
             Self::Karpenter(all) => drop(reconciler.observe(ObjectEvent::Karpenter(all), now)),
             Self::WatchInterrupted(kind) => reconciler.watch_interrupted(kind),

@@ -77,7 +77,14 @@ impl PlanWarning {
     pub fn foresees_failure(&self) -> bool {
         let reason = self.known_reason();
         self.is_of_rehearsal()
-            && !matches!(reason, Some(WarningReason::RebootUnknown | WarningReason::UnknownTopologyKey))
+            && !matches!(
+                reason,
+                Some(
+                    WarningReason::RebootUnknown
+                        | WarningReason::UnknownTopologyKey
+                        | WarningReason::QuotasUnread
+                )
+            )
     }
 }
 

@@ -461,6 +461,9 @@ reasons! {
         CheckCannotPass,
         /// No selected node has the label in `pace.topologyKey`.
         UnknownTopologyKey,
+        /// The plan has `pods.surge`, and the ResourceQuotas cannot be listed, so a full quota would only show during the run. Allow
+        /// `list` and `watch` on `resourcequotas`.
+        QuotasUnread,
         /// An empty node has waited for more than half of `timeouts.maintenance` before its maintenance could begin, so the plan
         /// takes it again. Raise the timeout if this happens often.
         StartedAgain,
@@ -571,6 +574,7 @@ impl WarningReason {
                 | Self::RebootUnknown
                 | Self::CheckCannotPass
                 | Self::UnknownTopologyKey
+                | Self::QuotasUnread
         )
     }
 }

@@ -7,7 +7,7 @@ use foldhash::HashSet;
 use super::devices::{Devices, KnownDevices};
 use super::karpenter::Karpenter;
 use super::{
-    BadObject, BudgetKey, Cluster, Intermediaries, Node, Object, ObjectKind, PodKey, Text, WireObject,
+    BadObject, BudgetKey, Cluster, Intermediaries, Node, Object, ObjectKind, PodKey, Text, Unread, WireObject,
 };
 
 /// An event of the watch of one kind. `kube`'s watcher events map to these one by one.
@@ -27,6 +27,8 @@ pub enum ObjectEvent {
     Patched(WireObject),
     /// The webhooks or the autoscalers have changed.
     Intermediaries(Intermediaries),
+    /// The controller may list other kinds than before.
+    Unread(Unread),
     /// ResourceSlices or ResourceClaims have changed.
     Devices(Devices),
     /// NodeClaims or Karpenter's Events have changed. `None` says that they cannot be read.
@@ -85,6 +87,10 @@ impl Cluster {
             ObjectEvent::Deleted(object) => Some(self.delete(&object)),
             ObjectEvent::Intermediaries(intermediaries) => {
                 self.set_intermediaries(intermediaries);
+                None
+            }
+            ObjectEvent::Unread(unread) => {
+                self.unread = unread;
                 None
             }
             ObjectEvent::Devices(devices) => {

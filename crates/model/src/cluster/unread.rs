@@ -1,4 +1,4 @@
-//! What a command has not read of a cluster.
+//! What a command or the controller has not read of a cluster.
 
 use std::collections::BTreeSet;
 

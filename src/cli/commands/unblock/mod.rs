@@ -14,15 +14,15 @@ use crate::api::{PlanDuration, Reason};
 use crate::budget;
 use crate::cli::args::Global;
 use crate::cli::args::unblock::Unblock;
-use crate::cli::read::live::{QUOTAS, USER_AGENT};
+use crate::cli::read::live::USER_AGENT;
 use crate::cli::read::source::{self, Source};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, confirm, say, warn};
 use crate::cli::terminal::screen::{Screen, Spinner};
-use crate::cluster::{Cluster, Pod};
+use crate::cluster::{Cluster, Pod, Quota};
 use crate::controller::command::unblock::{News, Unblocker};
-use crate::explain::{Clock, Explainer, Thresholds, policy_of_helper};
-use crate::memory::{Memory, Right};
+use crate::explain::{Clock, Explainer, policy_of_helper};
+use crate::memory::Right;
 use crate::planner::{
     HelpedWorkload, Helper, HelperMode, MoveStep, Namespaces, preview_moves, workload_name,
 };
@@ -142,8 +142,8 @@ impl Preview {
         {
             bail!("namespace {name} has no pod, and may not exist; kubectl get namespaces lists them");
         }
-        let (memory, clock, thresholds) = (Memory::default(), Clock::new(now), Thresholds::default());
-        let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+        let clock = Clock::new(now);
+        let explainer = Explainer::without_memory(cluster, &clock);
         let policy = policy_of_helper();
         let awaits_operator = |pod: &&Arc<Pod>| {
             cluster.budgets_of(pod).any(|it| budget::operator(cluster, it, pod).is_some())
@@ -158,7 +158,7 @@ impl Preview {
         let workloads = preview_moves(&explainer, helper, cluster.nodes().map(AsRef::as_ref));
         let is_moved = |it: &HelpedWorkload| it.obstacle.is_none() && it.restart.is_none();
         Ok(Self {
-            quotas_unread: cluster.unread.lacks(QUOTAS) && workloads.iter().any(is_moved),
+            quotas_unread: cluster.unread.lacks(Quota::PLURAL) && workloads.iter().any(is_moved),
             left_to_operators: operated.map(|pod| workload_name(cluster, pod)).collect(),
             leaving_nodes: leaving_nodes(cluster, helper),
             workloads,

@@ -177,6 +177,10 @@ pub fn unknown_topology_key(key: &str) -> String {
     format!("no selected node has the label {key}, so all nodes count as one zone: correct pace.topologyKey")
 }
 
+/// Nobody has checked that the namespaces have room for moves.
+pub const QUOTAS_UNREAD: &str = "the ResourceQuotas cannot be listed, and a full one would refuse the replacement of a pod that the plan \
+                                 moves: allow list and watch on resourcequotas, as the ClusterRole of this release does";
+
 /// A check does not pass, and time alone will not change that.
 pub fn check_cannot_pass(name: &str, why: &str) -> String {
     format!("check {name} would hold the first node: {why}")

@@ -1,7 +1,7 @@
 //! Would anything label and reboot the nodes of a plan? If not, the plan would wait for ever, and look healthy.
 
 use crate::api::{DrainPlan, DrainPlanSpec, JobStep, Problem, WaitFor, WarningReason, names};
-use crate::cluster::{Cluster, Text};
+use crate::cluster::{Cluster, Quota, Text};
 use crate::planner::context::Context;
 use crate::planner::gates::maintainable::has_agent;
 use crate::planner::messages;
@@ -15,6 +15,9 @@ pub fn problems(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<Prob
     {
         warnings
             .push(Problem::warning(WarningReason::UnknownTopologyKey, messages::unknown_topology_key(key)));
+    }
+    if ctx.cluster.unread.lacks(Quota::PLURAL) && plan.spec.pod_policy().surges() {
+        warnings.push(Problem::warning(WarningReason::QuotasUnread, messages::QUOTAS_UNREAD));
     }
     warnings
 }
