@@ -173,6 +173,7 @@ impl Forecast {
         }
         let pace = spec.pace.unwrap_or_default();
         Ok(Changes {
+            has_excuses: self.ignore.is_some(),
             nodes: self.spec.has_nodes().then_some(spec.nodes),
             strategy,
             forces,

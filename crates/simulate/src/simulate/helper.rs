@@ -55,8 +55,8 @@ impl RunningHelper {
             (Object::Pod(pod), Some(focus)) => {
                 let is_new = |node: &&Text| !focus.nodes.contains(*node) && has_work(cluster, focus, node);
                 let node = pod.node.as_ref().filter(is_new).cloned();
-                self.has_delay | node.is_some_and(|node| focus.nodes.insert(node))
-                    || focus.includes(cluster, pod)
+                let has_new_node = node.is_some_and(|node| focus.nodes.insert(node));
+                has_new_node || self.has_delay || focus.includes(cluster, pod)
             }
             (Object::Pdb(budget), Some(focus)) => {
                 let known = cluster.budget(&budget.key()).filter(|_| focus.budgets.contains(&budget.key()));

@@ -61,6 +61,7 @@ pub fn simulate(
         ensure!(cluster.node(name).is_some(), "there is no node {name}; kubectl get nodes lists all nodes");
     }
     if let Some(name) = &global.namespace {
+        question.changes.has_excuses = true;
         // A mistyped namespace has no problems, and would pass.
         let exists = cluster.namespace(name).is_some() || cluster.pods().any(|pod| *pod.namespace == **name);
         ensure!(exists, "there is no namespace {name}, or it has no pod; kubectl get namespaces lists them");
@@ -148,7 +149,7 @@ pub fn text(report: &UpgradeForecast, layout: &Layout, shows_all: bool) -> Strin
         if is_cut {
             more = "  --all lists all of them.\n";
         } else if has_hidden_pools {
-            more = "--all also lists the problems of the pools that are not in the plan.\n";
+            more = "--all also lists the problems of the pools that the plan leaves unchanged.\n";
         }
     }
     let prose = |texts: Vec<String>| -> String {

@@ -83,6 +83,9 @@ pub struct PoolForecast {
     pub summary: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub not_counted: Option<Excuse>,
+    /// The attribute of the pool or its cluster whose update by Terraform may replace the nodes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub changed_attribute: Option<String>,
     /// From the start until the last machine has ended, or until the failure.
     pub seconds: i64,
     /// The same in the slowest case that ends as well.

@@ -107,6 +107,7 @@ pub fn unknown(question: &UpgradeQuestion, pool: &Pool<'_>, volumes: &LocalVolum
         result: Verdict::Unknown,
         summary: "unknown".to_owned(),
         not_counted: pool.is_kept.then_some(Excuse::NotInPlan),
+        changed_attribute: pool.changed_attribute.clone(),
         seconds: 0,
         slowest_seconds: 0,
         nodes: pool.nodes.iter().map(unseen).collect(),

@@ -36,6 +36,7 @@ pub struct UpgradeQuestion {
 
 /// What the command line says. It overrides the files.
 #[derive(Debug, Clone, Default)]
+#[allow(clippy::struct_excessive_bools, reason = "each is a flag of the command")]
 pub struct Changes {
     pub nodes: Option<Nodes>,
     pub strategy: Option<Choice>,
@@ -47,6 +48,8 @@ pub struct Changes {
     pub unblocks: bool,
     /// Whether it runs with `--restart`.
     pub restarts: bool,
+    /// Whether `--ignore` or `-n` may set findings aside. A pool with a known cause can then still pass.
+    pub has_excuses: bool,
 }
 
 impl Changes {
@@ -71,6 +74,8 @@ pub struct Pool<'q> {
     pub settings: Option<PoolSettings>,
     /// Whether a plan of Terraform leaves its nodes alone.
     pub is_kept: bool,
+    /// The attribute whose change makes it count.
+    pub changed_attribute: Option<String>,
     /// After so many seconds Terraform gives up its upgrade.
     pub patience: Option<i64>,
     /// What the simulation leaves out.
@@ -141,6 +146,7 @@ impl UpgradeQuestion {
             unknown.chain(settings.iter().chain(cluster).flat_map(|it| &it.gaps)).collect();
         Pool {
             is_kept: change.is_none() && self.settings.iter().any(|it| it.planned.is_some()),
+            changed_attribute: change.and_then(|it| it.changed_attribute.clone()),
             patience: change.filter(|_| provider != Provider::Karpenter).and_then(|it| it.patience),
             gaps: gaps.into_iter().cloned().collect(),
             name,

@@ -111,8 +111,21 @@ impl UpgradeForecast {
             (true, true) => format!("Assumed for {}: {text}", list(&names)),
             (false, _) => format!("With the settings of {}: {text}", list(&names)),
         });
+        let mut changed: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        for pool in &self.pools {
+            if let Some(attribute) = &pool.changed_attribute {
+                changed.entry(attribute).or_default().push(&pool.name);
+            }
+        }
+        let of_terraform = changed.into_iter().map(|(attribute, names)| {
+            format!("Terraform changes {attribute}, which may replace the nodes of {}.", list(&names))
+        });
         let general = "New pods start as fast as the old ones, nobody deploys, and no webhook or policy refuses a request that it gets.";
-        of_pools.chain([general.to_owned()]).chain(describe_absent(&self.absent_kinds)).collect()
+        of_terraform
+            .chain(of_pools)
+            .chain([general.to_owned()])
+            .chain(describe_absent(&self.absent_kinds))
+            .collect()
     }
 }
 
@@ -205,7 +218,7 @@ impl PoolForecast {
             None => "",
             Some(Excuse::Accepted) => "accepted: ",
             Some(Excuse::OtherNamespaces) => "not for this namespace: ",
-            Some(Excuse::NotInPlan) => "not in the plan: ",
+            Some(Excuse::NotInPlan) => "unchanged by the plan: ",
         };
         format!("{excuse}{}", self.summary)
     }

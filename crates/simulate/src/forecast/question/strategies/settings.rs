@@ -25,6 +25,8 @@ pub struct PoolSettings {
     pub gaps: Vec<String>,
     /// `None` unless the file is a plan of Terraform.
     pub planned: Option<Planned>,
+    /// The first attribute that the plan updates, and that may replace nodes.
+    pub changed_attribute: Option<String>,
     /// The new maximum of its nodes, if a plan lowers that.
     pub most_nodes: Option<usize>,
     /// After so many seconds Terraform gives up the update that rolls the pool.
@@ -42,6 +44,7 @@ impl PoolSettings {
             strategy,
             gaps,
             planned: None,
+            changed_attribute: None,
             most_nodes: None,
             patience: None,
             sickness: None,
@@ -203,18 +206,20 @@ impl Change<'_> {
         part.is_none_or(|part| has_true(part.0))
     }
 
-    /// Whether anything but these paths changes, or may change.
-    pub fn sets_more_than(self, harmless: &[&str]) -> bool {
+    /// Returns the first path apart from these that changes, or may change.
+    pub fn first_change_except(self, harmless: &[&str]) -> Option<String> {
         let blocks = [self.before, self.after, self.unknown].map(|keys| keys.0.get(0).unwrap_or(keys.0));
         let keys = blocks.into_iter().filter_map(Value::as_object).flat_map(|block| block.keys());
-        let mut others = keys.filter(|key| !harmless.contains(&key.as_str()));
-        self.unknown.0 == true
-            || others.any(|key| {
-                let inner =
-                    harmless.iter().filter_map(|path| path.strip_prefix(key.as_str())?.strip_prefix('.'));
-                let inner = Vec::from_iter(inner);
-                if inner.is_empty() { self.may_set(key) } else { self.at(key).sets_more_than(&inner) }
-            })
+        keys.filter(|key| !harmless.contains(&key.as_str())).find_map(|key| {
+            let inner = harmless.iter().filter_map(|path| path.strip_prefix(key.as_str())?.strip_prefix('.'));
+            let inner = Vec::from_iter(inner);
+            let part = self.at(key);
+            if inner.is_empty() || part.unknown.0 == true {
+                self.may_set(key).then(|| key.clone())
+            } else {
+                part.first_change_except(&inner).map(|path| format!("{key}.{path}"))
+            }
+        })
     }
 
     /// Returns the new value of a number that gets smaller.

@@ -60,8 +60,10 @@ struct Found<'t> {
 /// A type of resource that has pools.
 struct Resource {
     kind: &'static str,
-    /// For a cluster: the block with its pools, and its own keys whose change replaces no node.
-    cluster: Option<(&'static str, &'static [&'static str])>,
+    /// For a cluster: its own keys whose change replaces no node.
+    cluster: Option<&'static [&'static str]>,
+    /// The block in which a cluster has pools.
+    inline_pools: Option<&'static str>,
     /// Such keys of a pool. Each other key counts.
     harmless: &'static [&'static str],
     /// How many minutes Terraform waits for an update by default.
@@ -80,6 +82,7 @@ struct Resource {
 const EKS: Resource = Resource {
     kind: "aws_eks_node_group",
     cluster: None,
+    inline_pools: None,
     harmless: eks::HARMLESS,
     patience: 60,
     read: eks::read,
@@ -93,6 +96,7 @@ const EKS: Resource = Resource {
 const GKE: Resource = Resource {
     kind: "google_container_node_pool",
     cluster: None,
+    inline_pools: None,
     harmless: gke::HARMLESS,
     patience: 120,
     read: gke::read,
@@ -106,6 +110,7 @@ const GKE: Resource = Resource {
 const AKS: Resource = Resource {
     kind: "azurerm_kubernetes_cluster_node_pool",
     cluster: None,
+    inline_pools: None,
     harmless: aks::HARMLESS,
     patience: 60,
     read: aks::read,
@@ -117,16 +122,18 @@ const AKS: Resource = Resource {
     most_nodes: |change| change.lowered("max_count").filter(|most| *most > 0),
 };
 const RESOURCES: [Resource; 6] = [
-    Resource { kind: "aws_eks_cluster", cluster: Some(("(none)", eks::HARMLESS_IN_CLUSTER)), ..EKS },
+    Resource { kind: "aws_eks_cluster", cluster: Some(eks::HARMLESS_IN_CLUSTER), ..EKS },
     Resource {
         kind: "google_container_cluster",
-        cluster: Some(("node_pool", gke::HARMLESS_IN_CLUSTER)),
+        cluster: Some(gke::HARMLESS_IN_CLUSTER),
+        inline_pools: Some("node_pool"),
         patience: 90,
         ..GKE
     },
     Resource {
         kind: "azurerm_kubernetes_cluster",
-        cluster: Some(("default_node_pool", aks::HARMLESS_IN_CLUSTER)),
+        cluster: Some(aks::HARMLESS_IN_CLUSTER),
+        inline_pools: Some("default_node_pool"),
         patience: 90,
         ..AKS
     },
@@ -189,7 +196,7 @@ fn known<'t>(all: impl Iterator<Item = Found<'t>>) -> Result<Vec<(&'static Resou
 impl Resource {
     fn pools<'v>(&self, resource: Keys<'v>) -> impl Iterator<Item = Keys<'v>> {
         let own = (self.cluster.is_none() && resource.is_set()).then_some(resource);
-        own.into_iter().chain(self.cluster.map_or(ABSENT, |(block, _)| resource.at(block)).items())
+        own.into_iter().chain(self.inline_pools.map_or(ABSENT, |block| resource.at(block)).items())
     }
 
     /// Returns after how many seconds Terraform gives up an update.
@@ -199,14 +206,15 @@ impl Resource {
 
     /// Returns what the plan does to an existing cluster as a whole.
     fn of_cluster(&self, whole: Change<'_>, actions: &[&str]) -> Option<PoolSettings> {
-        let (_, harmless) = self.cluster.filter(|_| whole.before.is_set())?;
-        let counts =
-            if actions == ["update"] { whole.sets_more_than(harmless) } else { actions.contains(&"delete") };
+        let harmless = self.cluster.filter(|_| whole.before.is_set())?;
+        let changed_attribute = whole.first_change_except(harmless).filter(|_| actions == ["update"]);
+        let counts = changed_attribute.is_some() || actions.contains(&"delete");
         if !counts {
             return Some(PoolSettings { planned: Some(Planned::KeepsCluster), ..(self.read)(ABSENT) });
         }
         Some(PoolSettings {
             planned: Some(Planned::ChangesCluster),
+            changed_attribute,
             patience: Some(self.patience(whole)),
             gaps: if actions == ["update"] {
                 Vec::from_iter(whole.other_nodes(self.node_keys))
@@ -226,7 +234,7 @@ impl Resource {
         let old: Vec<Keys<'_>> = self.pools(whole.before).collect();
         let new: Vec<Keys<'_>> = self.pools(whole.after).collect();
         let unknown: Vec<Keys<'_>> = self.pools(whole.unknown).collect();
-        let is_inline = matches!(self.cluster, Some(("node_pool", _)));
+        let is_inline = self.inline_pools == Some("node_pool");
         let of_pool = |before: &Keys<'_>| {
             let place = new.iter().position(|after| !is_inline || after.text("name") == before.text("name"));
             let part = |pools: &[_]| place.and_then(|place| pools.get(place)).copied().unwrap_or(ABSENT);
@@ -245,7 +253,8 @@ impl Resource {
             ["no-op" | "read"] => return pool,
             ["update"] => {
                 pool.patience = Some(patience);
-                change.sets_more_than(self.harmless).then(|| (self.update)(change))
+                pool.changed_attribute = change.first_change_except(self.harmless);
+                pool.changed_attribute.is_some().then(|| (self.update)(change))
             }
             ["delete"] => deletion(Successor::Never),
             ["delete", "create"] => deletion(Successor::After),
