@@ -305,3 +305,15 @@ fn an_upgrade_that_outlasts_terraform_may_fail() {
         );
     }
 }
+
+#[test]
+fn a_cause_that_may_be_set_aside_saves_a_large_cluster_no_random_order() {
+    let objects =
+        web(Provider::Eks, 2, 400).service("db", &["b"], 5).budget("db", &json!({"maxUnavailable": 0}));
+    let mut question = objects.service("bystander", &vec!["elsewhere"; 5_000], 1).question();
+    let mut simulations = |has_excuses| {
+        question.changes.has_excuses = has_excuses;
+        upgrade::forecast(&question, &OneByOne).unwrap().effort.whole_simulations
+    };
+    assert!(simulations(true) > simulations(false));
+}

@@ -74,10 +74,11 @@ impl<'q> Cases<'q> {
             } else {
                 (trials.spare(), MAX_SHUFFLES)
             };
-            // These upgrades are the last check of a success. Beside a known cause they find little, unless room is short.
+            // These upgrades are the last check of a success. Beside a cause that counts they find little, unless room is short.
             let has_cause =
                 !expected.causes.is_empty() || worst.iter().any(|(_, course)| !course.causes.is_empty());
-            let affordable = if has_cause && !lacks_room { spare / 2 } else { usize::MAX };
+            let is_decided = has_cause && !lacks_room && !trials.simulator.question.changes.has_excuses;
+            let affordable = if is_decided { spare } else { usize::MAX };
             others.extend(variations(pool, spare.clamp(1, most)).take(affordable));
         }
         let courses = trials.run_all(&others, &[])?;
