@@ -56,6 +56,10 @@ pub fn forecast_on(
     let course = course.map_err(|limit| beyond(question, limit))?;
     let answer = judged(question, plan, course.clone(), slowest, Vec::new());
     first(&answer);
+    if answer.blocked_nodes() > 0 {
+        // Nobody wants a failure sooner, and the advice would change with the correction.
+        return Ok(Forecast { budgets: budgets::costs(&course), ..answer });
+    }
     let mut trials = Trials::new(question, plan, &course, workers);
     trials.prepare([pace::trials(question, plan, &course), budgets::trials(question, &course)].concat());
     // The pace saves most, so it gets its trials before the budgets do.

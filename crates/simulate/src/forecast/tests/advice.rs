@@ -158,3 +158,18 @@ fn a_job_needs_no_reboot_component_and_has_its_canary() {
         assert!(forecast.blocked_nodes() == 0 && first.ends_at <= second.starts_at, "{forecast:#?}");
     }
 }
+
+#[test]
+fn a_plan_that_fails_gets_no_trials_for_advice() {
+    let objects = Objects::nodes(&["a", "b", "c", "spare"])
+        .service("db", &["a"], 5)
+        .budget("db", &json!({"maxUnavailable": 0}))
+        .service("web", &["b", "b", "c"], 60)
+        .budget("web", &json!({"maxUnavailable": 1}));
+    let workers = Recorder { count: 2, ..Recorder::default() };
+    let answer = forecast_on(&objects.ask(&over(&["a", "b", "c"])), &workers, |_| ()).unwrap();
+    assert_eq!(*workers.batches.lock().unwrap(), [2], "only the expected case and the worst one");
+    let [blocked] = Vec::from_iter(answer.nodes.iter().filter(|node| node.blocked))[..] else { panic!() };
+    assert!(blocked.name == "a" && blocked.message.as_ref().unwrap().contains("shop/db"), "{blocked:?}");
+    assert_eq!(answer.budgets[0].name, "web");
+}
