@@ -7,6 +7,8 @@ use foldhash::HashMap;
 
 use super::last_search::LastSearch;
 use crate::cluster::{Pod, Text};
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::hold::Hold;
 use crate::scheduler::{Loads, Shortage, VolumeCounts};
 
 /// The loads of the nodes, and the nodes that the cluster could not spare.
@@ -20,6 +22,16 @@ pub struct KnownCapacity {
     pub searches: HashMap<String, LastSearch>,
     /// How many pending nodes the last search could not take, by the uid of the plan. Only a forecast reads it.
     pub unavailable: HashMap<String, usize>,
+    /// By the uid of the plan, and the name of the node. Only a forecast has them.
+    pub shut_nodes: HashMap<String, HashMap<Text, ShutNode>>,
+}
+
+/// A pending node with a pod whose PDB never allows an eviction. Nobody edits a PDB in a forecast.
+#[derive(Debug, Clone)]
+pub struct ShutNode {
+    pub pod: Arc<Pod>,
+    pub hold: Hold,
+    pub pods: EvictablePods,
 }
 
 /// The nodes that plans hold, and the pods that need another one.

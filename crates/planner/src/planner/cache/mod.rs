@@ -87,5 +87,6 @@ impl Cache {
         self.known_capacity.refusals.retain(|uid, _| uids.contains(&uid));
         self.known_capacity.searches.retain(|uid, _| uids.contains(&uid));
         self.known_capacity.unavailable.retain(|uid, _| uids.contains(&uid));
+        self.known_capacity.shut_nodes.retain(|uid, _| uids.contains(&uid));
     }
 }

@@ -141,6 +141,15 @@ impl EvictablePods {
         Some(messages::blocked(self.blocking(policy).count(), &first.describe(false)))
     }
 
+    /// Returns a pod that blocks the node because its PDB never allows an eviction, unless the plan could move that pod.
+    pub fn held_by_shut_budget(&self, policy: &PodPolicy) -> Option<&Arc<Pod>> {
+        let is_shut = |judged: &&JudgedPod| {
+            !judged.judgement.moved_by_surge
+                && judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::BudgetNeverAllows)
+        };
+        self.blocking(policy).find(is_shut).map(|judged| &judged.pod)
+    }
+
     /// Describes the pods that are left at the deadline of the node.
     pub fn timed_out(&self) -> Message {
         let first = self.worst().map(|judged| judged.describe(true));

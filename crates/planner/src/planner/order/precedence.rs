@@ -7,6 +7,8 @@
 //! Nodes with the primary of a database follow the others, so that the database switches
 //! over once. Among nodes that are equal in all this, `pace.order` decides.
 
+use std::cell::OnceCell;
+
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
@@ -44,8 +46,8 @@ pub struct Precedence {
     awaits_first_worker: bool,
     /// When the last drain of a pending node has failed.
     failed: HashMap<Text, Timestamp>,
-    /// The pending nodes with the primary of a database.
-    primaries: HashSet<Text>,
+    /// The pending nodes with the primary of a database. Finding them takes a look at each PDB, and few decisions ask.
+    primaries: OnceCell<HashSet<Text>>,
 }
 
 impl Precedence {
@@ -56,8 +58,12 @@ impl Precedence {
             chooses_canary: has_slot && canaries::is_chosen_next(draft, ctx),
             awaits_first_worker: awaits_first_worker(draft, ctx),
             failed: failed_before(draft, ctx),
-            primaries: nodes_with_primaries(draft, ctx),
+            primaries: OnceCell::new(),
         }
+    }
+
+    fn primaries(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>) -> &HashSet<Text> {
+        self.primaries.get_or_init(|| nodes_with_primaries(draft, ctx))
     }
 
     /// Returns the class of a node.
@@ -75,7 +81,7 @@ impl Precedence {
             yielded: draft.state.yielded.iter().position(|yielded| *yielded.name == **node),
             is_in_other_domain: domains::is_in_other_domain(ctx, self.domain.as_ref(), node),
             follows_first_worker: self.awaits_first_worker && ctx.cluster.is_control_plane(node),
-            has_primary: self.primaries.contains(node),
+            has_primary: self.primaries(draft, ctx).contains(node),
         }
     }
 
@@ -87,7 +93,7 @@ impl Precedence {
         let has_last = !draft.state.yielded.is_empty()
             || !draft.state.unanswered.is_empty()
             || !self.failed.is_empty()
-            || !self.primaries.is_empty();
+            || !self.primaries(draft, ctx).is_empty();
         if self.domain.is_none()
             && !has_first
             && draft.findings.stops.is_empty()

@@ -7,9 +7,11 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::queue::Queue;
 use crate::api::{
-    CanaryPhase, DrainPlanSpec, JobStep, NodeStage, Problem, StallReason, WarningReason, after, compose,
+    CanaryPhase, DrainPlanSpec, JobStep, NodeReason, NodeStage, Problem, StallReason, WarningReason, after,
+    compose,
 };
-use crate::cluster::{Node, Text};
+use crate::cluster::{Node, Pod, Text};
+use crate::planner::cache::known_capacity::ShutNode;
 use crate::planner::cache::last_search::LastSearch;
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
@@ -82,7 +84,8 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     // If nothing starts and nobody asks for reasons, the next nodes stay the same.
     let is_quiet = (slots.free() == 0 || round.is_closed()) && ctx.settings.lookahead == 0;
     let known = if is_quiet { known_candidates(draft, ctx, &slots, idle_since.is_some()) } else { None };
-    let candidates = known.unwrap_or_else(|| choose(draft, ctx, &slots, &round.precedence));
+    let candidates =
+        known.unwrap_or_else(|| choose(draft, ctx, &slots, &round.precedence, idle_since.is_some()));
     draft.waiting.others = Some(slots::waiting(ctx, messages::awaiting_slot(slots.limit)));
     if draft.plan.spec.suspend {
         return;
@@ -283,6 +286,7 @@ fn choose(
     ctx: &Context<'_>,
     slots: &Slots,
     precedence: &Precedence,
+    is_idle: bool,
 ) -> Vec<Arc<Node>> {
     let needed = slots.free() + slots.upcoming;
     let remaining = Arc::clone(&draft.targets.remaining);
@@ -298,10 +302,13 @@ fn choose(
         }
         checked += 1;
         let Some(node) = ctx.cluster.node(name) else { continue };
-        // If nobody asks for reasons, a node with the taint is judged in its turn. Nothing blocked it when it got the taint.
-        if (ctx.settings.lookahead == 0 && has_pending_taint(node)) || is_candidate(draft, ctx, node) {
-            candidates.push(Arc::clone(node));
-        }
+        let is_candidate = if ctx.settings.lookahead > 0 {
+            is_candidate(draft, ctx, node)
+        } else {
+            // If nobody asks for reasons, a node with the taint is judged in its turn. Nothing blocked it when it got the taint.
+            has_pending_taint(node) || is_candidate_unless_shut(draft, ctx, node, is_idle)
+        };
+        candidates.extend(is_candidate.then(|| Arc::clone(node)));
     }
     ctx.cache
         .known_capacity
@@ -338,6 +345,42 @@ fn is_candidate(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bo
     draft.pods.extend(pods.map(|pods| (node.name.clone(), pods)));
     draft.waiting.holds.extend(hold.map(|hold| (node.name.clone(), hold)));
     is_candidate
+}
+
+/// Answers like [`is_candidate`], but judges a [`ShutNode`] again only when its pod has changed, or while the plan idles. Otherwise each
+/// start would judge all blocked nodes before it.
+fn is_candidate_unless_shut(
+    draft: &mut PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    is_idle: bool,
+) -> bool {
+    let cache = &ctx.cache.known_capacity;
+    let known = cache.borrow_mut().shut_nodes.get_mut(draft.uid()).and_then(|nodes| nodes.remove(&node.name));
+    let is_unchanged = |pod: &Arc<Pod>| ctx.cluster.pod(&pod.key()).is_some_and(|now| Arc::ptr_eq(now, pod));
+    let shut = if let Some(shut) = known.filter(|shut| !is_idle && is_unchanged(&shut.pod)) {
+        draft.pods.insert(node.name.clone(), shut.pods.clone());
+        draft.waiting.holds.insert(node.name.clone(), shut.hold.clone());
+        Some(shut)
+    } else if is_candidate(draft, ctx, node) {
+        return true;
+    } else {
+        as_shut(draft, &node.name)
+    };
+    let mut cache = cache.borrow_mut();
+    cache
+        .shut_nodes
+        .entry(draft.uid().to_owned())
+        .or_default()
+        .extend(shut.map(|it| (node.name.clone(), it)));
+    false
+}
+
+fn as_shut(draft: &PlanDraft<'_>, node: &Text) -> Option<ShutNode> {
+    let hold = draft.waiting.holds.get(node).filter(|hold| hold.reason == NodeReason::Blocked)?;
+    let pods = draft.pods.get(node)?;
+    let pod = Arc::clone(pods.held_by_shut_budget(&draft.policy)?);
+    Some(ShutNode { pod, hold: hold.clone(), pods: pods.clone() })
 }
 
 /// Lets a plan idle that has no node in progress and can start none, unless a hold ends by itself. In the end its pending nodes fail.

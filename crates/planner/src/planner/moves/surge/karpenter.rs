@@ -114,7 +114,8 @@ fn can_be_freed(scene: &Scene<'_, '_>, leaving: &LeavingNode<'_>) -> Option<bool
             || cluster.budgets_of(pod).any(|of| scene.explainer.budget_state(of).best_case.never_allows);
         (holds_for_karpenter(cluster, pod) && is_shut()).then_some(false)
     };
-    cluster.pods_on(&leaving.node.name).filter_map(verdict).min()
+    let may_need_help = |pod: &&Arc<Pod>| scene.focus.is_none_or(|focus| focus.includes(cluster, pod));
+    cluster.pods_on(&leaving.node.name).filter(may_need_help).filter_map(verdict).min()
 }
 
 /// Whether earlier attempts allow the move of a pod now; `None` if it can have no move on such a node.
