@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::events::{RENEWAL, Series, hash};
 use crate::planner::{Announcement, PlanEvent, RunTime, Severity, Subject};
@@ -29,6 +29,8 @@ pub struct Announcer {
     found: Vec<PlanEvent>,
     /// The last write of each Event, by its id.
     sent: HashMap<u64, (Duration, Series)>,
+    /// Those that have been true since that write. Any other one is written again when it returns, because the latest Event counts.
+    current: HashSet<u64>,
 }
 
 impl Announcer {
@@ -72,13 +74,19 @@ impl Announcer {
         self.sent.retain(|_, (at, _)| now < *at + RENEWAL * 2);
         found.sort_by_key(|event| event.severity != Severity::Warning);
         let mut due = Vec::new();
+        let before = std::mem::take(&mut self.current);
         for event in found.into_iter().take(MAX_ALIVE) {
             let Subject::Workload { namespace, .. } = &event.subject else { continue };
             let identity = (namespace, &event.note);
-            let last = self.sent.get(&hash(&identity)).copied();
-            if due.len() < MAX_WRITTEN && last.is_none_or(|(at, _)| at + RENEWAL <= now) {
+            let id = hash(&identity);
+            let last = self.sent.get(&id).copied();
+            let is_current = before.contains(&id) || self.current.contains(&id);
+            let is_due = !is_current || last.is_none_or(|(at, _)| at + RENEWAL <= now);
+            let is_written = is_due && due.len() < MAX_WRITTEN;
+            self.current.extend((is_current || is_written).then_some(id));
+            if is_written {
                 let series = Series::next(&identity, last.map(|(_, series)| series));
-                self.sent.insert(series.id, (now, series));
+                self.sent.insert(id, (now, series));
                 due.push((event, series));
             }
         }
@@ -114,6 +122,18 @@ mod tests {
         found.last_mut().unwrap().severity = Severity::Warning;
         let due = Announcer::default().due_events(found, Duration::ZERO);
         assert_eq!(due[0].0.severity, Severity::Warning);
+    }
+
+    #[test]
+    fn a_note_that_is_true_again_is_written_again() {
+        let mut announcer = Announcer::default();
+        let mut counts = |note: &str, minute| {
+            let found = events(1).into_iter().map(|event| PlanEvent { note: note.to_owned(), ..event });
+            let due = announcer.due_events(found.collect(), Duration::from_mins(minute));
+            Vec::from_iter(due.into_iter().map(|(_, series)| series.count))
+        };
+        let written = [counts("moves", 0), counts("blocks", 1), counts("moves", 2), counts("moves", 3)];
+        assert_eq!(written, [vec![1], vec![1], vec![2], vec![]]);
     }
 
     #[test]
