@@ -145,7 +145,7 @@ fn only_the_pools_that_a_plan_rolls_count_also_if_windows_has_saved_it() {
     let check = format!("forecast --from {} --pools {}", cluster("rolled"), file("rolled/plan.json", utf16));
     let texts = [
         "1 node pool would succeed; the plan of Terraform leaves 2 more as they are",
-        "unchanged by the plan: fails",
+        "keeps its nodes; a later upgrade: fails",
     ];
     assert!(!says(&check, 0, &texts).contains("shop/jvm"));
     says(&format!("{check} --all"), 0, &["shop/jvm"]);

@@ -380,7 +380,7 @@ fn a_pool_counts_unless_its_change_is_known_to_be_harmless() {
         let command =
             format!("forecast --from verdicts/{cluster}.json --pools verdicts/{plan}.terraform.json");
         let printed = says(&command, 3, &["1 of 1 node pool"]);
-        assert!(!printed.contains("unchanged by the plan") && !printed.contains("az aks"), "{printed}");
+        assert!(!printed.contains("keeps its nodes") && !printed.contains("az aks"), "{printed}");
         assert!(printed.contains("Terraform changes "), "{printed}");
     }
 }

@@ -149,7 +149,7 @@ pub fn text(report: &UpgradeForecast, layout: &Layout, shows_all: bool) -> Strin
         if is_cut {
             more = "  --all lists all of them.\n";
         } else if has_hidden_pools {
-            more = "--all also lists the problems of the pools that the plan leaves unchanged.\n";
+            more = "--all also lists the problems of the pools that keep their nodes.\n";
         }
     }
     let prose = |texts: Vec<String>| -> String {

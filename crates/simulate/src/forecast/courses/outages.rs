@@ -17,7 +17,7 @@ pub enum Why {
     NoController,
     Tied,
     NoRoom,
-    /// The provider has deleted its pods at the time limit.
+    /// The provider has deleted its pods at the time limit, or without a drain.
     Forced,
     OneReplica,
     /// It has one replica, and a volume that no second one could use.

@@ -87,9 +87,9 @@ fn of_outage(Outage { workload, why, seconds, since }: &Outage) -> PoolProblem {
             "add nodes before the upgrade, or relax the pods' affinity, topology spread, selector or requests",
         ),
         Why::Forced => (
-            "its pods are deleted at the time limit",
-            "their pods are deleted at the time limit",
-            "correct the errors above",
+            "its pods are deleted without an eviction",
+            "their pods are deleted without an eviction",
+            "let a drain evict these pods before their nodes end",
         ),
         Why::OneReplica => (
             "it has one replica",

@@ -218,7 +218,7 @@ impl PoolForecast {
             None => "",
             Some(Excuse::Accepted) => "accepted: ",
             Some(Excuse::OtherNamespaces) => "not for this namespace: ",
-            Some(Excuse::NotInPlan) => "unchanged by the plan: ",
+            Some(Excuse::NotInPlan) => "keeps its nodes; a later upgrade: ",
         };
         format!("{excuse}{}", self.summary)
     }
