@@ -31,6 +31,13 @@ pub enum Need {
     Speed,
 }
 
+/// A ResourceQuota that refuses the replacement of a pod, for as long as that pod exists.
+#[derive(Debug, Clone)]
+pub struct FullQuota {
+    pub why: String,
+    pub remedy: String,
+}
+
 /// The owners between which a pod can move.
 #[derive(Debug, Clone, Copy)]
 pub struct Owners<'a> {
@@ -71,9 +78,9 @@ impl<'a> Owners<'a> {
         Some(format!("its ReplicaSet cannot create a new pod (“{why}”)"))
     }
 
-    /// Returns the quota that would refuse the replacement of a pod in a later drain. During a drain, the ReplicaSet reports that itself.
+    /// Returns the quota that would refuse the replacement of a pod. Its numbers may be some seconds old, so only previews and remedies ask.
     #[must_use]
-    pub fn full_quota(cluster: &Cluster, pod: &Pod, clock: &Clock) -> Option<String> {
+    pub fn full_quota(cluster: &Cluster, pod: &Pod, clock: &Clock) -> Option<FullQuota> {
         let quotas = &cluster.intermediaries().admission.quotas;
         let mut full = quotas.iter().filter(|quota| quota.exceeded_by_twin(pod, &[]).is_some()).peekable();
         full.peek()?;
@@ -81,10 +88,16 @@ impl<'a> Owners<'a> {
         let replaced: Vec<&Pod> = pods.filter(|other| Self::counts_twice(cluster, other, clock)).collect();
         full.find_map(|quota| {
             let entry = quota.exceeded_by_twin(pod, &replaced)?;
-            Some(format!(
-                "ResourceQuota {} has no room for a replacement beside the pod ({entry})",
-                quota.name
-            ))
+            Some(FullQuota {
+                why: format!(
+                    "ResourceQuota {} has no room for a replacement beside the pod ({entry})",
+                    quota.name
+                ),
+                remedy: format!(
+                    "raise {entry} in ResourceQuota {}/{}, so that one more pod fits",
+                    quota.namespace, quota.name
+                ),
+            })
         })
     }
 

@@ -41,7 +41,9 @@ pub fn awaiting_surge(case: &Case<'_, '_>) -> Option<Explanation> {
             if need == Need::Removal { "its ReplicaSet deletes this pod" } else { "this pod can be evicted" },
         ),
         remedy: if trouble.is_some() {
-            Remedy::other("let the new pod start; otherwise this pod goes back to its ReplicaSet, and stays")
+            let quota = Owners::full_quota(cluster, case.pod, case.snapshot.clock).map(|quota| quota.remedy);
+            let step = quota.as_deref().unwrap_or("remove what keeps the new pod from starting");
+            Remedy::other(format!("{step}; otherwise the move is undone, and this pod stays on its node"))
         } else {
             slow.map_or_else(|| Remedy::wait(remedy), unready::read_events)
         },

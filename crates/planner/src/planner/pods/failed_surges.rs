@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::api::{Message, NodeFate, Outlook, PodPolicy, RemedyKind};
+use crate::api::{Loss, Message, NodeFate, Outlook, PodPolicy, RemedyKind};
 use crate::cluster::{Node, Pod};
 use crate::explain::{Owners, Wait, awaits_eviction};
 use crate::planner::context::Context;
@@ -45,10 +45,11 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
         let setback =
             ctx.memory.attempts.setback(&(owners.deployment.uid.clone(), node.name.clone()), ctx.now);
         ctx.wake(setback.and_then(|setback| setback.retry_at).unwrap_or_default());
+        let full_quota = || Owners::full_quota(cluster, &judged.pod, ctx.explainer.clock());
         let mut lacks_room = || {
             if draft.is_preflight() {
                 // It has its own search for room on nodes.
-                return Owners::full_quota(cluster, &judged.pod, ctx.explainer.clock());
+                return full_quota().map(|quota| quota.why);
             }
             let fits = !would_preempt(&judged.pod) && room.take(&judged.pod);
             (!fits).then(|| messages::NO_ROOM_FOR_MOVE.to_owned())
@@ -58,8 +59,18 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
         else {
             continue;
         };
-        let without = PodPolicy { surge: None, ..draft.policy.clone() };
-        let by_budget = judged.judgement.has_budget.then(|| ctx.explainer.judge(&judged.pod, &without).wait);
+        let by_budget = judged.judgement.has_budget.then(|| {
+            let wait = ctx.explainer.judge(&judged.pod, &without_help(&draft.policy)).wait?;
+            Some(match full_quota() {
+                Some(quota) => Wait {
+                    remedy: format!("{}, or let the PDB allow an eviction", quota.remedy),
+                    remedy_kind: RemedyKind::Other,
+                    command: None,
+                    ..wait
+                },
+                None => wait,
+            })
+        });
         if let Some(mut wait) = by_budget.unwrap_or_else(|| Some(ctx.explainer.stays_single(&judged.pod))) {
             wait.message = messages::surge_failed(&wait.message, &why);
             // The extra pod is being removed. That must not look as if this pod was about to leave.
@@ -67,6 +78,15 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
             judged.set_wait(wait);
         }
     }
+}
+
+/// Returns a policy without moves and restarts. A plan restarts no pod that could move, even if its move fails.
+fn without_help(policy: &PodPolicy) -> PodPolicy {
+    let mut without = PodPolicy { surge: None, ..policy.clone() };
+    for rule in &mut without.rules {
+        rule.allow.retain(|loss| *loss != Loss::Restart);
+    }
+    without
 }
 
 fn explain_lack_of_room(judged: &mut JudgedPod) {

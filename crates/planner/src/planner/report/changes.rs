@@ -139,7 +139,7 @@ fn is_other_stop(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
     new.stall() == Some(StallReason::NodeNotBack) && !old.stopped_by.is_empty() && !are_same
 }
 
-/// Returns the new warnings. The numbers and nodes of a rehearsal change with the cluster, and are no news.
+/// Returns the new warnings. The numbers and nodes of a rehearsal change with the cluster, and are no news. A further cause is.
 fn new_warnings(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<Change<'static>> {
     let had = |reason: &str| old.warnings.iter().any(|it| it.reason == reason);
     let mut known: BTreeSet<_> =
@@ -152,7 +152,10 @@ fn new_warnings(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<Change<'sta
         .chain(new.problems())
         .filter(|it| old.problems.is_some() || !had(&it.reason));
     let present = listed.filter(|it| known.insert(it.identity())).map(Problem::to_warning);
-    let foreseen = new.warnings.iter().filter(|it| it.is_of_rehearsal() && !had(&it.reason)).cloned();
+    let has_new_cause = new.would_block.iter().any(|cause| !old.would_block.contains(cause));
+    let is_news =
+        |reason: &str| !had(reason) || (has_new_cause && reason == WarningReason::NodesWouldBlock.as_str());
+    let foreseen = new.warnings.iter().filter(|it| it.is_of_rehearsal() && is_news(&it.reason)).cloned();
     let all = present.filter(|it| !it.is_of_rehearsal()).chain(foreseen);
     all.filter_map(|warning| Some(Change::Warning(warning.known_reason()?, warning.message))).collect()
 }

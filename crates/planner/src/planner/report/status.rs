@@ -235,11 +235,14 @@ fn expected_course<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Option<&'a E
     {
         return None;
     }
+    // The rehearsal may know of a failure that the last simulation does not.
+    let would_fail = draft.is_waiting() && draft.notes.foreseen.failure().is_some();
     // An earlier run may have left its own forecast.
     ctx.memory
         .expected
         .get(draft.uid())
         .filter(|course| course.ends_at.is_none() || course.ends_at >= draft.state.started_at)
+        .filter(|course| !(would_fail && course.blocked.is_empty()))
 }
 
 /// Returns why the next node does not start.

@@ -82,19 +82,51 @@ fn a_reason_without_a_budget_names_each_of_its_workloads() {
 #[test]
 fn a_quota_without_room_for_a_move_would_block() {
     for (hard, would_block) in [(2, vec![]), (1, vec!["BudgetNeverAllows of shop/queue"])] {
-        let mut world = weekly(&json!({"pods": {"surge": "WhenBlocked"}})).deployment("queue", &["a"]);
+        let pods = json!({"pods": {"surge": "WhenBlocked", "rules": [{"allow": ["Restart"]}]}});
+        let mut world = weekly(&pods).deployment("queue", &["a"]);
+        world.allow_deletions("true");
         let quota = json!({"metadata": {"namespace": "shop", "name": "cap"},
             "spec": {"hard": {"pods": hard.to_string()}}, "status": {"used": {"pods": "1"}}});
         let admission = Admission { quotas: Vec::from_iter(Quota::of(&quota)), ..Admission::default() };
         world.cluster.set_intermediaries(Intermediaries { admission, ..Intermediaries::default() });
         world.run(None);
         assert_eq!(world.status("p").would_block, would_block);
-        assert!(
-            would_block.is_empty() || warning(&world).contains("ResourceQuota cap has no room"),
-            "{}",
-            warning(&world)
-        );
+        if !would_block.is_empty() {
+            let said = warning(&world);
+            assert!(said.contains("ResourceQuota cap has no room") && !said.contains("restart"), "{said}");
+            let cause = world.status("p").problems().iter().find(|it| it.is_foreseen_cause()).unwrap();
+            assert!(
+                cause.message.remedies[0].text.starts_with("raise pods in ResourceQuota shop/cap"),
+                "{cause:?}"
+            );
+        }
     }
+}
+
+#[test]
+fn a_plan_that_would_fail_has_no_eta_of_an_earlier_simulation() {
+    let once = json!({"repeat": null, "nodes": {"when": null}, "afterDrain": {"reboot": "Always"}});
+    for (mut world, has_eta) in [(weekly(&once), true), (blocked(&once), false)] {
+        let ends_at = Some(world.now + jiff::SignedDuration::from_hours(200));
+        let course = crate::memory::ExpectedCourse { ends_at, ..Default::default() };
+        world.memory.expected.insert(world.plans.readable[0].metadata.uid.clone().unwrap(), course);
+        world.run(None);
+        assert_eq!(world.status("p").expected_end.is_some(), has_eta);
+    }
+}
+
+#[test]
+fn a_further_cause_gets_an_event() {
+    let world = blocked(&json!({}));
+    let before = world.status("p").clone();
+    let mut world = world.service("mail", &["c"], Some(("maxUnavailable", 0)));
+    world.wait(10);
+    world.run(None);
+    let events = events_between("p", Some(&before), world.status("p"));
+    assert!(
+        events.iter().any(|it| it.reason == "NodesWouldBlock" && it.note.contains("shop/mail")),
+        "{events:?}"
+    );
 }
 
 /// Returns the notes of the Events for tenants about a plan that takes all nodes in each window.

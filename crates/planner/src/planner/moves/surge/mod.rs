@@ -140,8 +140,8 @@ pub fn preview<'a>(
     let wanted = wanted::on(&scene, &nodes, &mut report);
     let cluster = scene.cluster;
     for pod in wanted.moves.iter().map(|it| it.pod) {
-        if let Some(why) = Owners::full_quota(cluster, pod, scene.clock) {
-            report.of(cluster, pod).obstacle.get_or_insert(why);
+        if let Some(quota) = Owners::full_quota(cluster, pod, scene.clock) {
+            report.of(cluster, pod).obstacle.get_or_insert(quota.why);
         }
     }
     // A drainer may add room, but only nodes like the present ones.
