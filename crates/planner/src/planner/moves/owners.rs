@@ -43,6 +43,7 @@ pub fn update(
     if on_nodes.iter().any(|owner| !plan_state.moved.contains_key(*owner)) {
         list(spec, ctx, pods, &in_progress, plan_state);
     }
+    count_ready_pods(ctx.cluster, plan_state);
     let in_progress: HashSet<&Text> = in_progress.iter().collect();
     // Evictions of the last run count too.
     let last_run = plan_state.last.as_ref().and_then(|last| last.started_at.as_ref());
@@ -57,6 +58,20 @@ pub fn update(
             && !ctx.cluster.pods_of(uid).any(is_on_node)
     });
     dropped.map(|(_, owner)| owner).collect()
+}
+
+/// Counts the pods that have become Ready between the listing of their owner and its first eviction. Their replacements are awaited too.
+fn count_ready_pods(cluster: &Cluster, plan_state: &mut PlanState) {
+    for owner in plan_state.moved.values_mut().filter(|owner| owner.evicted == 0) {
+        let mut ready = ready(cluster, &owner.uid);
+        // The extra pod of a move or of a rollout will not be replaced.
+        if let DesiredReplicas::Known(wanted) = desired(cluster, owner) {
+            ready = ready.min(wanted);
+        }
+        if ready > owner.ready_before {
+            Arc::make_mut(owner).ready_before = ready;
+        }
+    }
 }
 
 /// Drops the owners that have recovered after the end of a run. A pod that they lose later is not the plan's doing.

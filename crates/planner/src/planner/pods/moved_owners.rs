@@ -106,8 +106,14 @@ pub fn wake_when_available(draft: &PlanDraft<'_>, ctx: &Context<'_>) {
 /// Whether the status already has all it needs for the eviction of a pod.
 pub fn status_allows_eviction(draft: &PlanDraft<'_>, judged: &JudgedPod) -> bool {
     let owner = owner_to_list(&draft.plan.spec, judged);
-    let is_listed = owner.is_none_or(|owner| draft.written.moved.contains_key(&owner.uid));
+    let is_listed = owner.is_none_or(|owner| is_written(draft, &owner.uid));
     is_listed && !draft.actions.pods_awaiting_status.contains(&judged.pod.uid)
+}
+
+/// Whether the written status lists an owner, with all the Ready pods that the plan has seen.
+pub fn is_written(draft: &PlanDraft<'_>, owner: &str) -> bool {
+    let seen = draft.state.moved.get(owner).map_or(0, |owner| owner.ready_before);
+    draft.written.moved.get(owner).is_some_and(|written| written.ready_before >= seen)
 }
 
 /// Returns the owner of a pod, if the status must list it: the plan looks at its replacements, or a budget selects the pod.

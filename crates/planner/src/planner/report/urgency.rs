@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use foldhash::HashSet;
+use foldhash::HashMap;
 
 use super::conditions;
 use super::status::phase;
@@ -10,6 +10,7 @@ use crate::api::{
     BudgetStatus, DrainPlanStatus, NeedState, Needs, NodeNeed, NodePhase, Problem, ProblemReason,
 };
 use crate::planner::draft::plan::PlanDraft;
+use crate::planner::pods::moved_owners;
 use crate::planner::stored::plan_state::PlanState;
 
 /// How urgent it is to write a status.
@@ -90,7 +91,7 @@ pub fn is_urgent(draft: &PlanDraft<'_>) -> bool {
         || observed(draft.targets.needs.as_ref().map(|needs| &needs.status))
             .ne(observed(draft.plan.status.as_ref().and_then(|old| old.needs.as_ref())))
         || cut_off(&draft.state.warnings).ne(cut_off(&draft.written.warnings))
-        || draft.state.moved.keys().any(|owner| !draft.written.moved.contains_key(owner))
+        || draft.state.moved.keys().any(|owner| !moved_owners::is_written(draft, owner))
 }
 
 /// Compares two statuses. Budget numbers alone are not worth a write.
@@ -98,7 +99,7 @@ pub fn is_urgent(draft: &PlanDraft<'_>) -> bool {
 pub fn compare(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus) -> StatusChange {
     let Some(old) = old else { return StatusChange::Now };
     let has_other_signals = observed(old.needs.as_ref()).ne(observed(new.needs.as_ref()));
-    if (old.moved != new.moved && has_new_owners(old, new))
+    if (old.moved != new.moved && awaits_more_pods(old, new))
         || has_other_signals
         || cut_off(&old.notes.run_problems).ne(cut_off(&new.notes.run_problems))
         || read_back(old) != read_back(new)
@@ -111,9 +112,13 @@ pub fn compare(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus) -> StatusCh
     }
 }
 
-fn has_new_owners(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
-    let listed: HashSet<&str> = old.moved.iter().map(|owner| owner.uid.as_str()).collect();
-    new.moved.iter().any(|owner| !listed.contains(owner.uid.as_str()))
+/// Whether the new status lists a further owner, or more Ready pods of one.
+fn awaits_more_pods(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
+    let listed: HashMap<&str, i32> =
+        old.moved.iter().map(|owner| (owner.uid.as_str(), owner.ready_before)).collect();
+    new.moved
+        .iter()
+        .any(|owner| listed.get(owner.uid.as_str()).is_none_or(|ready| *ready < owner.ready_before))
 }
 
 /// Compares all but the conditions and the numbers of budgets.

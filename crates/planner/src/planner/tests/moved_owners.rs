@@ -141,6 +141,32 @@ fn does_not_use_a_budget_that_forgot_its_missing_owners() {
 }
 
 #[test]
+fn awaits_the_replacement_of_a_pod_that_became_ready_after_its_owner_was_listed() {
+    let mut world = three_singles();
+    let set_ready = |world: &mut World, ready| {
+        for name in ["one-0", "two-0", "three-0"] {
+            world.change_pod(name, |pod| pod.ready = ready);
+        }
+        world.report_budgets();
+    };
+    set_ready(&mut world, false);
+    world = world.plan("p", &over(&["a"], &json!({"pods": {"whenBlocked": "EvictOthers"}})));
+    world.run(None);
+    assert_eq!(moved(&world, "p", "one").map(|of| of.ready_before), Some(0));
+
+    set_ready(&mut world, true);
+    let before = world.status("p").clone();
+    assert_eq!(evictions(&world.step()).len(), 0, "a crash now would lose the count");
+    assert_eq!(
+        crate::planner::compare_status(Some(&before), world.status("p")),
+        crate::planner::StatusChange::Now
+    );
+    world.run(None);
+    assert_eq!(world.evicted, ["one-0"]);
+    assert_eq!(waits(&world, "p", "a", "two-0").unwrap().0, "BudgetShrunk");
+}
+
+#[test]
 fn a_shrunk_budget_is_not_used_by_other_plans() {
     let mut world = three_singles();
     for (pod, node) in [("two-0", "b"), ("three-0", "b")] {
