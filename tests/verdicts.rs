@@ -97,7 +97,7 @@ fn a_replacement_must_be_possible() {
     check(
         "quota",
         "Fails",
-        "exceeded quota d/cap",
+        "exceeded quota: cap, for",
         Patch("ResourceQuota", json!({"spec": {"hard": {"pods": "3"}}})),
     );
     let labelled = json!({"metadata": {"labels": {"failure-domain.beta.kubernetes.io/zone": "a"}}});

@@ -189,6 +189,16 @@ impl PodPolicy {
         Self { rules: vec![PodRule { allow: losses.to_vec(), ..PodRule::default() }], ..Self::default() }
     }
 
+    /// Returns the policy without moves and restarts. A plan restarts no pod that could move, even if its move fails.
+    #[must_use]
+    pub fn without_help(&self) -> Self {
+        let mut without = Self { surge: None, ..self.clone() };
+        for rule in &mut without.rules {
+            rule.allow.retain(|loss| *loss != Loss::Restart);
+        }
+        without
+    }
+
     /// Whether budgets over DaemonSet pods limit the nodes in maintenance.
     #[must_use]
     pub fn honors_daemon_set_budgets(&self) -> bool {

@@ -215,7 +215,7 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Quota(namespace, name, entry) => {
-                write!(f, "exceeded quota {namespace}/{name}, for {entry}")
+                write!(f, "exceeded quota: {name}, for {entry} in namespace {namespace}")
             }
             Self::Unspecified(name, entry) => write!(f, "quota {name} requires {entry}, which the pod lacks"),
             Self::Webhook(name, PodKey { namespace, name: service }) => {

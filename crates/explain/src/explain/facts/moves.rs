@@ -9,7 +9,7 @@ use super::{owners, unready};
 use crate::api::words::{count, list};
 use crate::api::{Loss, NodeFate, after, names};
 use crate::budget;
-use crate::cluster::{Cluster, Pdb, Pod, PodKey, PodPhase, Selector, Workload};
+use crate::cluster::{Cluster, Pdb, Pod, PodKey, PodPhase, Selector, Text, Workload};
 use crate::explain::clock::Clock;
 use crate::explain::losses::losses;
 use crate::explain::messages;
@@ -34,8 +34,17 @@ pub enum Need {
 /// A ResourceQuota that refuses the replacement of a pod, for as long as that pod exists.
 #[derive(Debug, Clone)]
 pub struct FullQuota {
+    name: Text,
     pub why: String,
     pub remedy: String,
+}
+
+impl FullQuota {
+    /// Whether this quota is the cause in a text that says why a replacement does not start. The text may quote the API server.
+    #[must_use]
+    pub fn is_cause_in(&self, text: &str) -> bool {
+        text.contains(&self.why) || text.contains(&format!("exceeded quota: {},", self.name))
+    }
 }
 
 /// The owners between which a pod can move.
@@ -89,6 +98,7 @@ impl<'a> Owners<'a> {
         full.find_map(|quota| {
             let entry = quota.exceeded_by_twin(pod, &replaced)?;
             Some(FullQuota {
+                name: quota.name.clone(),
                 why: format!(
                     "ResourceQuota {} has no room for a replacement beside the pod ({entry})",
                     quota.name

@@ -40,9 +40,10 @@ pub fn awaiting_surge(case: &Case<'_, '_>) -> Option<Explanation> {
             startup(cluster, owners),
             if need == Need::Removal { "its ReplicaSet deletes this pod" } else { "this pod can be evicted" },
         ),
-        remedy: if trouble.is_some() {
-            let quota = Owners::full_quota(cluster, case.pod, case.snapshot.clock).map(|quota| quota.remedy);
-            let step = quota.as_deref().unwrap_or("remove what keeps the new pod from starting");
+        remedy: if let Some(trouble) = &trouble {
+            let quota = Owners::full_quota(cluster, case.pod, case.snapshot.clock);
+            let quota = quota.filter(|quota| quota.is_cause_in(trouble));
+            let step = quota.as_ref().map_or("remove what keeps the new pod from starting", |it| &it.remedy);
             Remedy::other(format!("{step}; otherwise the move is undone, and this pod stays on its node"))
         } else {
             slow.map_or_else(|| Remedy::wait(remedy), unready::read_events)

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::api::{Loss, Message, NodeFate, Outlook, PodPolicy, RemedyKind};
+use crate::api::{Message, NodeFate, Outlook, RemedyKind};
 use crate::cluster::{Node, Pod};
 use crate::explain::{Owners, Wait, awaits_eviction};
 use crate::planner::context::Context;
@@ -45,11 +45,11 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
         let setback =
             ctx.memory.attempts.setback(&(owners.deployment.uid.clone(), node.name.clone()), ctx.now);
         ctx.wake(setback.and_then(|setback| setback.retry_at).unwrap_or_default());
-        let full_quota = || Owners::full_quota(cluster, &judged.pod, ctx.explainer.clock());
+        let full_quota = Owners::full_quota(cluster, &judged.pod, ctx.explainer.clock());
         let mut lacks_room = || {
             if draft.is_preflight() {
                 // It has its own search for room on nodes.
-                return full_quota().map(|quota| quota.why);
+                return full_quota.as_ref().map(|quota| quota.why.clone());
             }
             let fits = !would_preempt(&judged.pod) && room.take(&judged.pod);
             (!fits).then(|| messages::NO_ROOM_FOR_MOVE.to_owned())
@@ -60,8 +60,8 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
             continue;
         };
         let by_budget = judged.judgement.has_budget.then(|| {
-            let wait = ctx.explainer.judge(&judged.pod, &without_help(&draft.policy)).wait?;
-            Some(match full_quota() {
+            let wait = ctx.explainer.judge(&judged.pod, &draft.policy.without_help()).wait?;
+            Some(match full_quota.filter(|quota| quota.is_cause_in(&why.whole())) {
                 Some(quota) => Wait {
                     remedy: format!("{}, or let the PDB allow an eviction", quota.remedy),
                     remedy_kind: RemedyKind::Other,
@@ -78,15 +78,6 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
             judged.set_wait(wait);
         }
     }
-}
-
-/// Returns a policy without moves and restarts. A plan restarts no pod that could move, even if its move fails.
-fn without_help(policy: &PodPolicy) -> PodPolicy {
-    let mut without = PodPolicy { surge: None, ..policy.clone() };
-    for rule in &mut without.rules {
-        rule.allow.retain(|loss| *loss != Loss::Restart);
-    }
-    without
 }
 
 fn explain_lack_of_room(judged: &mut JudgedPod) {

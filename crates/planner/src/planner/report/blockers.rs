@@ -39,7 +39,7 @@ pub fn blocked_on(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanSt
     match (foreseen.first(), foreseen.len().saturating_sub(1) + draft.notes.foreseen.omitted) {
         (Some(first), 0) => Some((*first).to_owned()),
         (Some(first), more) => Some(format!("{first} +{more}")),
-        (None, _) => Some(status.warnings.iter().find(|warning| warning.is_of_rehearsal())?.reason.clone()),
+        (None, _) => Some(status.warnings.iter().find(|warning| warning.foresees_failure())?.reason.clone()),
     }
 }
 

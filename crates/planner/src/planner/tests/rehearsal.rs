@@ -79,16 +79,48 @@ fn a_reason_without_a_budget_names_each_of_its_workloads() {
     assert_eq!(status.problems().iter().find(|it| it.is_foreseen_cause()).unwrap().nodes, ["a"]);
 }
 
+/// Adds the ResourceQuota `cap`, which counts one pod.
+fn limit_pods(world: &mut World, hard: i32) {
+    let quota = json!({"metadata": {"namespace": "shop", "name": "cap"},
+        "spec": {"hard": {"pods": hard.to_string()}}, "status": {"used": {"pods": "1"}}});
+    let admission = Admission { quotas: Vec::from_iter(Quota::of(&quota)), ..Admission::default() };
+    world.cluster.set_intermediaries(Intermediaries { admission, ..Intermediaries::default() });
+}
+
+#[test]
+fn a_full_quota_is_the_remedy_only_if_it_has_refused_the_replacement() {
+    for (failure, is_cause) in [
+        ("exceeded quota: cap, requested: pods=1", true),
+        ("exceeded quota: cap-2, requested: pods=1", false),
+        ("admission webhook denied the request", false),
+    ] {
+        let mut world = weekly(&json!({"pods": {"surge": "WhenBlocked"}})).deployment("queue", &["a"]);
+        limit_pods(&mut world, 1);
+        let set = Workload::clone(world.cluster.workload("queue").unwrap());
+        world.cluster.apply_workload(Workload { replicas: 2, replica_failure: Some(failure.into()), ..set });
+        world.run(None);
+        let cause = world.status("p").problems().iter().find(|it| it.is_foreseen_cause()).unwrap();
+        assert!(cause.message.whole().contains(failure), "{cause:?}");
+        assert_eq!(cause.message.whole().contains("in ResourceQuota shop/cap"), is_cause, "{cause:?}");
+    }
+}
+
+#[test]
+fn a_warning_that_foresees_no_failure_blocks_nothing() {
+    let mut world = weekly(&json!({"pods": {"surge": "WhenBlocked"}}));
+    world.cluster.unread.kinds.extend([Quota::PLURAL.to_owned()]);
+    world.wait(3600);
+    world.run(None);
+    assert_eq!((world.warned(), &world.status("p").blocked_on), (vec!["QuotasUnread"], &None));
+}
+
 #[test]
 fn a_quota_without_room_for_a_move_would_block() {
     for (hard, would_block) in [(2, vec![]), (1, vec!["BudgetNeverAllows of shop/queue"])] {
         let pods = json!({"pods": {"surge": "WhenBlocked", "rules": [{"allow": ["Restart"]}]}});
         let mut world = weekly(&pods).deployment("queue", &["a"]);
         world.allow_deletions("true");
-        let quota = json!({"metadata": {"namespace": "shop", "name": "cap"},
-            "spec": {"hard": {"pods": hard.to_string()}}, "status": {"used": {"pods": "1"}}});
-        let admission = Admission { quotas: Vec::from_iter(Quota::of(&quota)), ..Admission::default() };
-        world.cluster.set_intermediaries(Intermediaries { admission, ..Intermediaries::default() });
+        limit_pods(&mut world, hard);
         world.run(None);
         assert_eq!(world.status("p").would_block, would_block);
         if !would_block.is_empty() {
