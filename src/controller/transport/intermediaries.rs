@@ -14,7 +14,7 @@ use k8s_openapi::api::autoscaling::v2::HorizontalPodAutoscaler;
 use k8s_openapi::api::core::v1::{ResourceQuota, Service};
 use kube::api::ListParams;
 use kube::runtime::WatchStreamExt as _;
-use kube::runtime::watcher::{Config, Event, watcher};
+use kube::runtime::watcher::{self, Config, Event, watcher};
 use kube::{Api, Client, Resource, ResourceExt as _};
 use serde::de::DeserializeOwned;
 use tokio::sync::mpsc;
@@ -71,16 +71,17 @@ struct Entries<K, T> {
     listed: BTreeMap<String, T>,
     /// Whether the first list has ended or failed.
     was_tried: bool,
-    was_listed: bool,
+    /// Whether a list has succeeded, and the API server has not taken the permission away since.
+    is_listed: bool,
 }
 
 impl<K: Resource, T: Clone + PartialEq> Entries<K, T> {
     fn new(entry: fn(&K) -> Option<T>) -> Self {
-        Self { entry, known: BTreeMap::new(), listed: BTreeMap::new(), was_tried: false, was_listed: false }
+        Self { entry, known: BTreeMap::new(), listed: BTreeMap::new(), was_tried: false, is_listed: false }
     }
 
     /// Takes in an event. Returns false if nothing has changed that matters, as after new metrics of an autoscaler.
-    fn take_in(&mut self, event: kube::runtime::watcher::Result<Event<K>>) -> bool {
+    fn take_in(&mut self, event: watcher::Result<Event<K>>) -> bool {
         match event {
             Ok(Event::Init) => {
                 self.listed.clear();
@@ -92,7 +93,7 @@ impl<K: Resource, T: Clone + PartialEq> Entries<K, T> {
             }
             Ok(Event::InitDone) => {
                 self.known = std::mem::take(&mut self.listed);
-                (self.was_tried, self.was_listed) = (true, true);
+                (self.was_tried, self.is_listed) = (true, true);
                 true
             }
             Ok(Event::Apply(object)) => {
@@ -102,19 +103,42 @@ impl<K: Resource, T: Clone + PartialEq> Entries<K, T> {
                 before != now
             }
             Ok(Event::Delete(object)) => self.known.remove(&object.uid().unwrap_or_default()).is_some(),
-            Err(_) => {
+            Err(error) => {
                 self.was_tried = true;
+                if is_forbidden(&error) {
+                    self.known.clear();
+                    self.is_listed = false;
+                }
                 true
             }
         }
     }
 }
 
-fn events<K>(client: &Client) -> BoxStream<'static, kube::runtime::watcher::Result<Event<K>>>
+fn is_forbidden(error: &watcher::Error) -> bool {
+    use watcher::Error::{InitialListFailed, WatchError, WatchFailed, WatchStartFailed};
+    match error {
+        InitialListFailed(kube::Error::Api(status))
+        | WatchStartFailed(kube::Error::Api(status))
+        | WatchFailed(kube::Error::Api(status))
+        | WatchError(status) => status.is_forbidden(),
+        _ => false,
+    }
+}
+
+fn events<K>(client: &Client) -> BoxStream<'static, watcher::Result<Event<K>>>
 where
     K: Resource<DynamicType = ()> + Clone + DeserializeOwned + std::fmt::Debug + Send + 'static,
 {
-    watcher(Api::<K>::all(client.clone()), Config::default()).default_backoff().boxed()
+    let api = Api::<K>::all(client.clone());
+    let start = move || watcher(api.clone(), Config::default()).boxed();
+    let events = stream::unfold((start(), start), |(mut watch, start)| async move {
+        let event = watch.next().await?;
+        // When its permission is back, the old watch would only report changes. A new one begins with a list.
+        let watch = if event.as_ref().is_err_and(is_forbidden) { start() } else { watch };
+        Some((event, (watch, start)))
+    });
+    events.default_backoff().boxed()
 }
 
 /// Sends the intermediaries to the main loop whenever they change, until it has ended. Cancels `were_read` after the first attempt.
@@ -191,13 +215,35 @@ pub async fn watch(
             sent = present.clone();
             let _ = sender.send(Observation::Intermediaries(present)).await;
         }
-        let lacks_quotas = quotas.was_tried && !quotas.was_listed;
+        let lacks_quotas = quotas.was_tried && !quotas.is_listed;
         if lacks_quotas != std::mem::replace(&mut lacked_quotas, lacks_quotas) {
             let kinds = lacks_quotas.then(|| Quota::PLURAL.to_owned()).into_iter().collect();
             let _ = sender.send(Observation::Unread(Unread { kinds, ..Unread::default() })).await;
         }
         if webhooks_tried && autoscalers.was_tried && special_services.was_tried && quotas.was_tried {
             were_read.cancel();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kube::core::{ObjectMeta, Status};
+
+    use super::*;
+
+    #[test]
+    fn forgets_its_objects_only_when_the_permission_is_taken_away() {
+        for (code, reason, is_listed) in [(403, "Forbidden", false), (500, "InternalError", true)] {
+            let mut entries = Entries::new(|_: &ResourceQuota| Some(()));
+            let metadata = ObjectMeta { uid: Some("cap".to_owned()), ..ObjectMeta::default() };
+            let quota = ResourceQuota { metadata, ..ResourceQuota::default() };
+            for event in [Event::Init, Event::InitApply(quota), Event::InitDone] {
+                entries.take_in(Ok(event));
+            }
+            let status = Status { code, reason: reason.to_owned(), ..Status::default() };
+            entries.take_in(Err(watcher::Error::WatchStartFailed(kube::Error::Api(Box::new(status)))));
+            assert_eq!((entries.is_listed, !entries.known.is_empty()), (is_listed, is_listed), "{reason}");
         }
     }
 }
