@@ -62,6 +62,17 @@ fn the_remedies_end_the_impact() {
 }
 
 #[test]
+fn a_pod_that_must_not_run_twice_gets_no_advice_to_run_a_second_replica() {
+    for recreates in [false, true] {
+        let mut world = weekly(&json!({})).deployment_under("cart", &["a"], None);
+        world.edit_deployment("cart", |of| of.surge.recreates = recreates);
+        world.after(10);
+        let [down] = said(&world)[..] else { panic!("{:#?}", said(&world)) };
+        assert_eq!(down.contains("second replica"), !recreates, "{down}");
+    }
+}
+
+#[test]
 fn the_chat_hears_of_each_kind_once() {
     let mut world = shop(&json!({}));
     for policy in [RestartPolicy::Always, RestartPolicy::Never] {

@@ -120,10 +120,8 @@ fn why(before: &Cluster, cluster: &Cluster, pod: &Pod) -> Why {
     }
     let replicas = before.pods_of(&workload.uid).filter(|pod| !pod.terminating() && !pod.finished());
     let nodes: Vec<&Option<Text>> = replicas.map(|pod| &pod.node).collect();
-    if nodes.len() <= 1 && &*workload.kind != "StatefulSet" && has_volume_for_one_node(before, pod) {
-        Why::OneVolume
-    } else if nodes.len() <= 1 && runs_only_once(before, pod) {
-        Why::NeverTwice
+    if nodes.len() <= 1 && runs_only_once(before, pod) {
+        if has_volume_for_one_node(before, pod) { Why::OneVolume } else { Why::NeverTwice }
     } else if nodes.len() <= 1 {
         Why::OneReplica
     } else if cluster.budgets_of(pod).next().is_some() {

@@ -9,6 +9,7 @@ use super::drain::Drain;
 use crate::api::{Loss, PlanDuration};
 use crate::budget;
 use crate::cluster::{Pod, SingleInstance, Startup};
+use crate::explain::runs_only_once;
 use crate::planner::messages::impact::Outage;
 use crate::planner::pods::stranded::MAX_NODES;
 use crate::scheduler::is_tied_to;
@@ -51,7 +52,8 @@ pub fn of(drain: &Drain<'_, '_>, pod: &Pod) -> Option<Outage> {
     }
     if drain.replicas(pod).nth(1).is_none() {
         let can_surge = drain.cluster.workload_of(pod).is_some_and(|owner| &*owner.kind == "Deployment")
-            && !drain.loses(pod, Loss::NodeData);
+            && !drain.loses(pod, Loss::NodeData)
+            && !runs_only_once(drain.cluster, pod);
         return Some(if can_surge { Outage::OneReplica } else { Outage::OneFixedReplica });
     }
     leave_together(drain, pod, nodes)
