@@ -215,7 +215,8 @@ pub enum OwnersFound {
 pub fn owners_of(cluster: &Cluster, pods: &[&Arc<Pod>]) -> OwnersFound {
     let mut owners = BTreeMap::new();
     let mut unread = BTreeMap::new();
-    for pod in pods {
+    // Pods are sorted by name, so those of one owner follow each other.
+    for pod in pods.chunk_by(|one, next| one.owner == next.owner).filter_map(<[_]>::first) {
         let Some(reference) = &pod.owner else { continue };
         if owners.contains_key(&reference.uid) || unread.contains_key(&reference.uid) {
             continue;

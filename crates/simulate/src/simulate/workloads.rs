@@ -182,41 +182,48 @@ pub(super) fn sync_owner(world: &mut WorldState, key: &str) {
         let uid = reference.uid.clone();
         world.store.edit_workload(&uid, |set| set.replicas = replicas);
     }
-    let mut pods = world.pods_of(key);
-    if world.operator_of(key).is_some() {
-        pods.retain(|pod| !is_migrated(world, key, pod));
-    }
+    let pods = |world: &WorldState| Vec::from_iter(counted_pods(world, key).cloned());
     match kind {
         OwnerKind::Deployment | OwnerKind::ReplicaSet | OwnerKind::Custom { .. } => {
             #[cfg(any(test, feature = "faults"))]
             super::faults::shrink_old_sets(world, key);
-            keep_count(world, key, &pods, replicas);
+            keep_count(world, key, replicas);
         }
-        OwnerKind::StatefulSet { parallel } => keep_ordinals(world, key, &pods, replicas, parallel),
-        OwnerKind::Job => keep_job(world, key, &pods, replicas),
-        OwnerKind::DaemonSet => keep_on_nodes(world, key, &pods),
+        OwnerKind::StatefulSet { parallel } => keep_ordinals(world, key, &pods(world), replicas, parallel),
+        OwnerKind::Job => keep_job(world, key, &pods(world), replicas),
+        OwnerKind::DaemonSet => keep_on_nodes(world, key, &pods(world)),
         OwnerKind::Nobody | OwnerKind::Kubelet => {}
     }
 }
 
+/// Returns the pods that the controller of a workload counts.
+fn counted_pods<'w>(world: &'w WorldState, key: &'w str) -> impl Iterator<Item = &'w Arc<Pod>> {
+    let has_operator = world.operator_of(key).is_some();
+    let owner = world.owners.get(key).and_then(|owner| owner.reference.as_ref());
+    let pods = owner.into_iter().flat_map(|owner| world.store.cluster().pods_of(&owner.uid));
+    pods.filter(move |pod| !has_operator || !is_migrated(world, key, pod))
+}
+
 /// Creates or deletes pods until the number is right. Terminating pods do not count.
-fn keep_count(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i32) {
-    let mut active: Vec<&Arc<Pod>> =
-        pods.iter().filter(|pod| !pod.terminating() && !pod.finished()).collect();
+fn keep_count(world: &mut WorldState, key: &str, replicas: i32) {
     let wanted = usize::try_from(replicas).unwrap_or(0);
-    for _ in active.len()..wanted {
+    let present = counted_pods(world, key).filter(|pod| pod.is_active()).count();
+    for _ in present..wanted {
         create_pod(world, key, None, None);
     }
-    let Some(surplus) = active.len().checked_sub(wanted).filter(|surplus| *surplus > 0) else { return };
+    if present <= wanted {
+        return;
+    }
+    let active = Vec::from_iter(counted_pods(world, key).filter(|pod| pod.is_active()).cloned());
+    let mut order = Vec::from_iter(&active);
     // The order of `controller_utils.go: ActivePodsWithRanks`: the least advanced pod, the lowest cost, the most siblings on its node, the
     // shortest time in service.
-    let siblings =
-        |pod: &Pod| pods.iter().filter(|other| other.is_active() && other.node == pod.node).count();
-    active.sort_by_cached_key(|pod| {
+    let siblings = |pod: &Pod| active.iter().filter(|other| other.node == pod.node).count();
+    order.sort_by_cached_key(|pod| {
         let state = (pod.node.is_some(), pod.phase != PodPhase::Pending, pod.ready, pod.deletion_cost);
         (state, Reverse((siblings(pod), pod.running.ready_since, pod.created)), pod.name.clone())
     });
-    for pod in active.into_iter().take(surplus) {
+    for pod in order.into_iter().take(present - wanted) {
         remove_pod(world, pod);
     }
 }
