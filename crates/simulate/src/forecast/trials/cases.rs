@@ -23,6 +23,8 @@ const MAX_SUSPECTED_PODS: usize = 500_000;
 const MAX_SHUFFLES: usize = 8;
 /// Few orders may pack the pods so badly that one is left without room.
 const MAX_SHUFFLES_FOR_ROOM: usize = 256;
+/// How many times its spare simulations a cluster gets for that reason.
+const MORE_FOR_ROOM: usize = 3;
 
 /// A trial, and what has happened in it.
 pub type Tried<'q> = (Trial<'q>, Course);
@@ -70,7 +72,7 @@ impl<'q> Cases<'q> {
         }
         if !suspects.is_empty() || !others.is_empty() || room::has_bound_pods(cluster, pool) {
             let (spare, most) = if lacks_room {
-                (SPARE_PODS / pods, MAX_SHUFFLES_FOR_ROOM)
+                ((SPARE_PODS / pods).max(MORE_FOR_ROOM * trials.spare()), MAX_SHUFFLES_FOR_ROOM)
             } else {
                 (trials.spare(), MAX_SHUFFLES)
             };
