@@ -128,7 +128,10 @@ pub fn of_drain(causes: &mut Causes, before: &Cluster, world: &World, drain: &Ov
             }
             _ => (workload(), Cause::Stops(Arc::clone(pod))),
         };
-        add(causes, culprit, cause, drain.node);
+        // Users do not know the additional nodes of AKS, which are drained last.
+        if before.node(drain.node).is_some() || !causes.contains_key(&culprit) {
+            add(causes, culprit, cause, drain.node);
+        }
     }
 }
 

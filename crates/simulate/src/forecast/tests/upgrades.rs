@@ -391,3 +391,10 @@ fn unblock_gets_a_deployment_through_unless_it_must_not_run_twice() {
         }
     }
 }
+
+#[test]
+fn a_blocked_pod_names_only_nodes_that_exist() {
+    let pool = blocked(Provider::Aks).upgraded();
+    let named = &pool.problems[0].nodes;
+    assert!(!named.is_empty() && named.iter().all(|node| NODES.contains(&node.as_str())), "{named:?}");
+}
