@@ -173,7 +173,6 @@ impl Forecast {
         }
         let pace = spec.pace.unwrap_or_default();
         Ok(Changes {
-            has_excuses: self.ignore.is_some(),
             nodes: self.spec.has_nodes().then_some(spec.nodes),
             strategy,
             forces,
@@ -182,6 +181,7 @@ impl Forecast {
             pause: pace.soak.map(|time| time.value().unsigned_abs()),
             unblocks: self.unblock,
             restarts: self.restart,
+            ..Changes::default()
         })
     }
 }

@@ -60,8 +60,8 @@ pub fn simulate(
         *name = whole_name(cluster, name)?.to_owned();
         ensure!(cluster.node(name).is_some(), "there is no node {name}; kubectl get nodes lists all nodes");
     }
+    question.changes.has_excuses = arguments.ignore.is_some() || global.namespace.is_some();
     if let Some(name) = &global.namespace {
-        question.changes.has_excuses = true;
         // A mistyped namespace has no problems, and would pass.
         let exists = cluster.namespace(name).is_some() || cluster.pods().any(|pod| *pod.namespace == **name);
         ensure!(exists, "there is no namespace {name}, or it has no pod; kubectl get namespaces lists them");
