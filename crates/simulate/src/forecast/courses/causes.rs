@@ -128,10 +128,7 @@ pub fn of_drain(causes: &mut Causes, before: &Cluster, world: &World, drain: &Ov
             }
             _ => (workload(), Cause::Stops(Arc::clone(pod))),
         };
-        // Users do not know the additional nodes of AKS, which are drained last.
-        if before.node(drain.node).is_some() || !causes.contains_key(&culprit) {
-            add(causes, culprit, cause, drain.node);
-        }
+        add(causes, before, culprit, cause, drain.node);
     }
 }
 
@@ -158,14 +155,17 @@ pub fn of_untouched(causes: &mut Causes, before: &Cluster, world: &World, name: 
             | Hold::UnreadyPool
             | Hold::SlowMachine => (Culprit::NodePool, None),
         };
-        add(causes, culprit, cause.unwrap_or(Cause::Held(hold)), name);
+        add(causes, before, culprit, cause.unwrap_or(Cause::Held(hold)), name);
     }
 }
 
-fn add(causes: &mut Causes, culprit: Culprit, cause: Cause, node: &Text) {
+fn add(causes: &mut Causes, before: &Cluster, culprit: Culprit, cause: Cause, node: &Text) {
     let found =
         causes.entry(culprit).or_insert_with(|| Found { cause: cause.clone(), nodes: BTreeSet::new() });
-    found.nodes.insert(node.clone());
+    // Users do not know the additional nodes of AKS, which are drained last.
+    if found.nodes.is_empty() || before.node(node).is_some() {
+        found.nodes.insert(node.clone());
+    }
     // A longer limit would not help with a lasting cause, so that one counts.
     if matches!(found.cause, Cause::Slow(_)) && !matches!(cause, Cause::Slow(_)) {
         found.cause = cause;
