@@ -12,6 +12,7 @@ use serde_json::Value;
 use super::cpu::{compare, least_time};
 
 const MAX_BESIDE_READING: f64 = 20.0;
+const MAX_FOR_OTHER_SHAPES: f64 = 60.0;
 const MAX_FOR_TEN_TIMES_THE_NODES: f64 = 15.0;
 const MAX_GIGABYTES: f64 = 2.0;
 /// How often the memory of the plugin is read.
@@ -75,7 +76,9 @@ pub fn measure(plugin: &Path, largest: usize) -> Result<bool> {
             ("20 pools", Mixed { pools: 20, ..usual(100) }),
             ("many slow PDBs", Mixed { trouble_in: 10, only_slow: true, ..usual(100) }),
         ] {
-            cost(plugin, &format!("{name}, 100 nodes, {shape}"), &cluster, &[])?;
+            let what = format!("{name}, 100 nodes, {shape}");
+            let cost = cost(plugin, &what, &cluster, &[])?;
+            holds &= compare(&what, cost.seconds / cost.reading, MAX_FOR_OTHER_SHAPES);
         }
     }
     cost(plugin, "a plan, 100 nodes", &Mixed::usual(Provider::Eks, 100), &["-l", "kubernetes.io/hostname"])?;
