@@ -124,12 +124,19 @@ fn followed(cluster: &Cluster, plan: &DrainPlan, status: &DrainPlanStatus) -> Ve
     for (uid, owner) in &old {
         let same = new
             .get(uid)
-            .is_some_and(|now| now.evicted >= owner.evicted && now.ready_before == owner.ready_before);
+            .is_some_and(|now| now.evicted >= owner.evicted && now.ready_before >= owner.ready_before);
         let leaves = cluster.pods_of(uid).any(|pod| pod.node.as_ref().is_some_and(draining));
         let forgotten = !same && (leaves || is_short(cluster, plan, owner));
         hold(KEPT, !forgotten, || {
             format!("{:?} forgets {owner:?}, now {:?}", plan.metadata.name, new.get(uid))
         })?;
+        // Pods that become Ready count only until the first eviction.
+        if same && let Some(now) = new.get(uid).filter(|now| now.ready_before > owner.ready_before) {
+            let ready = ready(cluster, uid);
+            hold(HONEST, now.evicted == 0 && now.ready_before <= ready, || {
+                format!("{owner:?} becomes {now:?}, and has {ready} Ready pods")
+            })?;
+        }
     }
     for (uid, owner) in new.iter().filter(|(uid, _)| !old.contains_key(**uid)) {
         let ready = ready(cluster, uid);
