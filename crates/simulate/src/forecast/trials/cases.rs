@@ -23,7 +23,7 @@ const MAX_SUSPECTED_PODS: usize = 500_000;
 const MAX_SHUFFLES: usize = 8;
 /// Few orders may pack the pods so badly that one is left without room.
 const MAX_SHUFFLES_FOR_ROOM: usize = 256;
-/// How many times its spare simulations a cluster gets for that reason.
+/// A pool that is short of room gets at least this many random orders for each spare simulation of the cluster.
 const MORE_FOR_ROOM: usize = 3;
 
 /// A trial, and what has happened in it.
