@@ -258,14 +258,14 @@ fn refused_status(budget: &Pdb, expected: i32, desired: i32) -> Option<String> {
 }
 
 /// Returns the evicted pods that do not terminate yet, with the time when they count as healthy again
-/// (`buildDisruptedPodMap`).
+/// (`buildDisruptedPodMap`). The pods are sorted by name.
 fn disrupted_pods<'a>(budget: &Pdb, pods: &[&'a Arc<Pod>], now: Timestamp) -> BTreeMap<&'a str, Timestamp> {
-    let deadline = |pod: &&'a Arc<Pod>| {
-        let since = budget.status.disrupted_pods.get(&pod.name)?;
+    let deadline = |(name, since): (&Text, &Timestamp)| {
+        let pod = pods.get(pods.binary_search_by_key(&name, |pod| &pod.name).ok()?)?;
         let until = since.saturating_add(DELETION_TIMEOUT).ok()?;
         (!pod.terminating() && until >= now).then_some((&*pod.name, until))
     };
-    pods.iter().filter_map(deadline).collect()
+    budget.status.disrupted_pods.iter().filter_map(deadline).collect()
 }
 
 /// Whether a pod is Ready, not terminating and not evicted (`countHealthyPods`).

@@ -50,6 +50,8 @@ pub(super) struct PodsByOwner {
 pub struct PodsOfOwner {
     /// Ready, and not terminating.
     pub ready: i32,
+    /// Neither terminating nor finished.
+    pub active: i32,
     /// On a node, and neither terminating nor finished.
     pub placed: i32,
     /// Without a node.
@@ -60,7 +62,8 @@ impl PodsOfOwner {
     fn of(pod: &Pod) -> Self {
         Self {
             ready: (pod.ready && !pod.terminating()).into(),
-            placed: (pod.node.is_some() && !pod.terminating() && !pod.finished()).into(),
+            active: pod.is_active().into(),
+            placed: (pod.node.is_some() && pod.is_active()).into(),
             unbound: pod.node.is_none().into(),
         }
     }
@@ -68,6 +71,7 @@ impl PodsOfOwner {
     fn plus(self, sign: i32, other: Self) -> Self {
         Self {
             ready: self.ready + sign * other.ready,
+            active: self.active + sign * other.active,
             placed: self.placed + sign * other.placed,
             unbound: self.unbound + sign * other.unbound,
         }
@@ -340,7 +344,10 @@ mod tests {
         ];
         for (pod, (ready, placed, unbound)) in changes {
             cluster.apply_pod(pod);
-            assert_eq!(cluster.count_pods_of("web"), PodsOfOwner { ready, placed, unbound });
+            assert_eq!(
+                cluster.count_pods_of("web"),
+                PodsOfOwner { ready, active: placed + unbound, placed, unbound }
+            );
         }
         for name in ["a", "b"] {
             cluster.delete_pod(&pod(name, "web", None, false).key());

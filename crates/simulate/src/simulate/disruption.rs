@@ -9,8 +9,10 @@ use jiff::Timestamp;
 use super::setup::BudgetSetup;
 use super::state::{Event, WorldState};
 use super::store::whole_second;
-use crate::budget::{DELETION_TIMEOUT, recompute, selected};
-use crate::cluster::{BudgetKey, Operator, OwnerRef, Pdb, PdbStatus, Pod, Requirement, Selector, Text};
+use crate::budget::{DELETION_TIMEOUT, recompute};
+use crate::cluster::{
+    BudgetKey, Operator, OwnerRef, Pdb, PdbStatus, Pod, PodKey, Requirement, Selector, Text,
+};
 
 /// The shortest wait before a budget is computed again without a change.
 const RECHECK: Duration = Duration::from_millis(10);
@@ -113,15 +115,13 @@ pub(super) fn sync_budget(world: &mut WorldState, key: &BudgetKey) {
 
 /// Returns the pods that were evicted and are not terminating yet (`buildDisruptedPodMap`).
 fn evicted_pods(world: &WorldState, budget: &Pdb) -> BTreeMap<Text, Timestamp> {
-    if budget.status.disrupted_pods.is_empty() {
-        return BTreeMap::new();
-    }
-    let kept = |pod: &Pod| {
-        let since = budget.status.disrupted_pods.get(&pod.name)?;
-        let believed = since.saturating_add(DELETION_TIMEOUT).is_ok_and(|until| until >= world.now);
-        (believed && !pod.terminating()).then(|| (pod.name.clone(), *since))
+    let is_kept = |(name, since): &(&Text, &Timestamp)| {
+        let key = PodKey { namespace: budget.namespace.clone(), name: Text::clone(name) };
+        let pod = world.store.cluster().pod(&key).filter(|pod| budget.selects(&pod.labels));
+        let is_believed = since.saturating_add(DELETION_TIMEOUT).is_ok_and(|until| until >= world.now);
+        is_believed && pod.is_some_and(|pod| !pod.terminating())
     };
-    selected(world.store.cluster(), budget).filter_map(|pod| kept(pod)).collect()
+    budget.status.disrupted_pods.iter().filter(is_kept).map(|(name, since)| (name.clone(), *since)).collect()
 }
 
 /// Writes a status, unless the budget has changed since it was read.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::state::WorldState;
 use super::{admission, operators, scheduler, server};
+use crate::budget;
 use crate::cluster::Pod;
 use crate::planner::Evict;
 
@@ -32,7 +33,9 @@ pub(super) fn evict(world: &mut WorldState, pod: &Pod) -> bool {
         grace_period_seconds: None,
         check_first: false,
     };
-    let is_accepted = server::evict(&mut world.store, &eviction, pod.grace_seconds.into(), world.now).is_ok();
+    // Most requests are refused, and nobody reads the words of these refusals.
+    let is_accepted = budget::verdict(world.store.cluster(), pod).cause.evicts()
+        && server::evict(&mut world.store, &eviction, pod.grace_seconds.into(), world.now).is_ok();
     if is_accepted {
         scheduler::release(world, pod);
     } else {

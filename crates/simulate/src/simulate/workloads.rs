@@ -178,7 +178,9 @@ pub(super) fn sync_owner(world: &mut WorldState, key: &str) {
         }
         return;
     }
-    if let (Some(_), Some(reference)) = (&owner.deployment, &owner.reference) {
+    if let (Some(_), Some(reference)) = (&owner.deployment, &owner.reference)
+        && world.store.cluster().workload(&reference.uid).is_some_and(|set| set.replicas != replicas)
+    {
         let uid = reference.uid.clone();
         world.store.edit_workload(&uid, |set| set.replicas = replicas);
     }
@@ -204,10 +206,19 @@ fn counted_pods<'w>(world: &'w WorldState, key: &'w str) -> impl Iterator<Item =
     pods.filter(move |pod| !has_operator || !is_migrated(world, key, pod))
 }
 
+/// Counts the active ones of these pods. The index has their number, unless an operator may be migrating some.
+fn count_active_pods(world: &WorldState, key: &str) -> usize {
+    if world.operator_of(key).is_some() {
+        return counted_pods(world, key).filter(|pod| pod.is_active()).count();
+    }
+    let active = world.reference_of(key).map(|owner| world.store.cluster().count_pods_of(&owner.uid).active);
+    active.and_then(|active| usize::try_from(active).ok()).unwrap_or(0)
+}
+
 /// Creates or deletes pods until the number is right. Terminating pods do not count.
 fn keep_count(world: &mut WorldState, key: &str, replicas: i32) {
     let wanted = usize::try_from(replicas).unwrap_or(0);
-    let present = counted_pods(world, key).filter(|pod| pod.is_active()).count();
+    let present = count_active_pods(world, key);
     for _ in present..wanted {
         create_pod(world, key, None, None);
     }
