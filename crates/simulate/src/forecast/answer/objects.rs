@@ -74,6 +74,9 @@ pub struct PoolProblem {
     pub problem: Problem,
     #[serde(skip)]
     pub(crate) shared: Option<Shared>,
+    /// How many pods may be unavailable with the change of a slow PDB that the problem advises.
+    #[serde(skip)]
+    pub(crate) advised_allowance: Option<i32>,
 }
 
 /// How a problem is told together with those of other workloads.
@@ -89,12 +92,12 @@ pub(crate) struct Shared {
 
 impl PoolProblem {
     pub(crate) fn new(object: ObjectName, problem: Problem) -> Self {
-        Self { problem: problem.about([object.listed()]), object, shared: None }
+        Self { problem: problem.about([object.listed()]), object, shared: None, advised_allowance: None }
     }
 
     /// Returns a problem that no single team can correct.
     pub(crate) fn of_pool(name: &str, problem: Problem) -> Self {
-        Self { object: ObjectName::of_pool(name), problem, shared: None }
+        Self { object: ObjectName::of_pool(name), problem, shared: None, advised_allowance: None }
     }
 }
 

@@ -108,15 +108,16 @@ fn doubt(
     when: &str,
     more: impl IntoIterator<Item = Remedy>,
 ) -> PoolProblem {
-    let PoolProblem { object, problem: error, .. } = writer.error(culprit, found);
+    let error = writer.error(culprit, found);
     let verb = if matches!(found.cause, Cause::Slow(_) | Cause::Stops(_)) {
         "may be too slow for"
     } else {
         "may block"
     };
-    let summary = format!("{object} {verb} {}, {when}", held(found));
+    let summary = format!("{} {verb} {}, {when}", error.object, held(found));
     let message = more.into_iter().fold(error.message.clone(), Message::with);
-    PoolProblem::new(object, Problem { severity: ProblemSeverity::Warning, summary, message, ..error })
+    let problem = Problem { severity: ProblemSeverity::Warning, summary, message, ..error.problem };
+    PoolProblem { problem, ..error }
 }
 
 fn pod_of(cause: &Cause) -> Option<&Pod> {

@@ -75,7 +75,8 @@ impl Writer<'_> {
                 holds::describe((self.cluster, self.now), self.pool, hold, &name, found, &held)
             }
         };
-        PoolProblem::new(object, problem.on(&found.nodes))
+        let advised_allowance = object.budget().and_then(|key| Some(self.faster.get(&key)?.allowance));
+        PoolProblem { advised_allowance, ..PoolProblem::new(object, problem.on(&found.nodes)) }
     }
 
     fn of_wait(&self, pod: &Pod, wait: &Wait) -> Problem {
@@ -152,7 +153,7 @@ impl Writer<'_> {
                 plural(*left, "is", "are")
             ),
         };
-        let tried = self.faster.get(&budget.key()).map(|Faster { field, value, longest_drain }| {
+        let tried = self.faster.get(&budget.key()).map(|Faster { field, value, longest_drain, .. }| {
             let gain = match longest_drain {
                 Some(seconds) => format!("the longest drain takes {}", span(*seconds)),
                 None => "its pods leave in time".to_owned(),

@@ -1,9 +1,11 @@
 //! What each provider does to a pool. `tests/upgrades.rs` of the plugin has whole dumps.
 
+use std::collections::BTreeSet;
+
 use super::*;
 use crate::api::IntOrPercent;
 use crate::forecast::upgrade::{
-    self, Changes, NoUpgradeForecast, NodeResult, PoolForecast, Provider, UpgradeQuestion,
+    self, Changes, NoUpgradeForecast, NodeResult, PoolForecast, PoolProblem, Provider, UpgradeQuestion,
 };
 
 pub(super) const NODES: [&str; 3] = ["a", "b", "c"];
@@ -116,6 +118,21 @@ fn the_number_that_is_advised_for_a_slow_budget_is_the_smallest_that_works() {
     };
     assert!(problems(&slow(1)).contains("write maxUnavailable: 3"), "{:#?}", slow(1));
     assert_eq!((slow(2).result, slow(3).result), (Verdict::Fails, Verdict::Succeeds));
+}
+
+#[test]
+fn the_one_finding_of_a_slow_budget_advises_enough_for_each_pool() {
+    for pods in [[8, 4, 4], [4, 8, 8]] {
+        let nodes = Vec::from_iter(NODES.into_iter().zip(pods).flat_map(|(node, pods)| vec![node; pods]));
+        let label = json!({"metadata": {"labels": {Provider::Eks.pool_label(): "other"}}});
+        let objects = pool(Provider::Eks).service("jvm", &nodes, 420).change("Node", "a", &label);
+        let question = objects.budget("jvm", &json!({"maxUnavailable": 1})).question();
+        let report = upgrade::forecast(&question, &OneByOne).unwrap();
+        let advised = |problem: &PoolProblem| problem.message.remedies[0].text.clone();
+        let of_pools: BTreeSet<String> = report.pools.iter().map(|pool| advised(&pool.problems[0])).collect();
+        let [(_, told)] = &report.outline(true).errors[..] else { panic!("{report:#?}") };
+        assert_eq!((of_pools.len(), Some(&advised(told))), (2, of_pools.last()), "{report:#?}");
+    }
 }
 
 #[test]

@@ -23,6 +23,8 @@ pub struct Faster {
     /// The field to write, such as `maxUnavailable`.
     pub field: &'static str,
     pub value: i32,
+    /// How many pods may then be unavailable.
+    pub allowance: i32,
     /// The seconds of the longest drain in any case; `None` if some drain still does not end in time for another cause.
     pub longest_drain: Option<i64>,
 }
@@ -73,7 +75,7 @@ pub fn search(trials: &PoolTrials<'_>, cases: &Cases<'_>) -> BTreeMap<BudgetKey,
             let longest_drain = drains.max().flatten().filter(|_| succeeds);
             let faster = |search: &Search<'_>| {
                 let (field, value) = search.present.field(search.budget, search.next);
-                (search.budget.key(), Faster { field, value, longest_drain })
+                (search.budget.key(), Faster { field, value, allowance: search.next, longest_drain })
             };
             best = helped.into_iter().map(faster).collect();
         }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::words::{count, list, plural};
-use crate::api::{ImpactKind, Message, Problem};
+use crate::api::{ImpactKind, Message, Problem, Remedy, RemedyKind};
 use crate::forecast::answer::objects::{ObjectName, PoolProblem};
 use crate::forecast::answer::plan::span;
 use crate::forecast::answer::upgrade::{Excuse, PoolForecast, UpgradeForecast};
@@ -131,33 +131,44 @@ impl UpgradeForecast {
 
 /// Tells a PDB that holds several pools for the same reason once, and names the other pools.
 fn once_for_each_budget(causes: Listed<'_>) -> Listed<'_> {
-    let mut others: BTreeMap<(ObjectName, String), [BTreeSet<&str>; 2]> = BTreeMap::new();
+    let mut others: BTreeMap<(ObjectName, String), Listed<'_>> = BTreeMap::new();
     let mut firsts = Vec::new();
     for (pool, problem) in causes {
         let key = (problem.object.clone(), problem.reason.clone());
-        if let Some([holds, may_hold]) = others.get_mut(&key).filter(|_| problem.object.budget().is_some()) {
-            let pools = if problem.is_error() { holds } else { may_hold };
-            pools.insert(&pool.name);
+        if let Some(others) = others.get_mut(&key).filter(|_| problem.object.budget().is_some()) {
+            others.push((pool, problem));
         } else {
-            others.insert(key, Default::default());
+            others.insert(key, Vec::new());
             firsts.push((pool, problem));
         }
     }
     for (own, first) in &mut firsts {
-        let pools = others.remove(&(first.object.clone(), first.reason.clone())).unwrap_or_default();
-        for (verb, mut pools) in ["also holds", "may also hold"].into_iter().zip(pools) {
-            pools.remove(own.name.as_str());
-            let sentence = format!(
-                "It {verb} {} {}.",
-                plural(pools.len(), "pool", "pools"),
-                list(&Vec::from_iter(&pools))
-            );
+        let others = others.remove(&(first.object.clone(), first.reason.clone())).unwrap_or_default();
+        for (verb, is_error) in [("also holds", true), ("may also hold", false)] {
+            let pools = others.iter().filter(|(pool, it)| it.is_error() == is_error && pool.name != own.name);
+            let pools = Vec::from_iter(pools.map(|(pool, _)| &pool.name).collect::<BTreeSet<_>>());
             if !pools.is_empty() {
+                let sentence =
+                    format!("It {verb} {} {}.", plural(pools.len(), "pool", "pools"), list(&pools));
                 first.problem.message.add_sentence(&sentence);
             }
         }
+        advise_for_all(first, &others);
     }
     firsts
+}
+
+/// Advises the change of a slow PDB that its slowest pool needs.
+fn advise_for_all(first: &mut PoolProblem, others: &Listed<'_>) {
+    let is_edit = |remedy: &Remedy| remedy.kind == RemedyKind::EditBudget;
+    let slowest = others.iter().map(|(_, other)| other).max_by_key(|other| other.advised_allowance);
+    if let Some(slowest) =
+        slowest.filter(|it| first.advised_allowance.is_some_and(|own| Some(own) < it.advised_allowance))
+        && let Some(larger) = slowest.message.remedies.iter().find(|remedy| is_edit(remedy))
+        && let Some(own) = first.problem.message.remedies.iter_mut().find(|remedy| is_edit(remedy))
+    {
+        own.clone_from(larger);
+    }
 }
 
 /// Counts the pools by their results.
