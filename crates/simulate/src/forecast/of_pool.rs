@@ -52,6 +52,7 @@ pub fn forecast(
         Arc::new(workloads.iter().flat_map(keys).chain(evidence.cases.own.into_keys()).collect()),
     ));
     // Without `--unblock`, only the verdict and the culprits of these trials are shown.
+    trials.asked = (!question.changes.unblocks).then_some(&held);
     let evidence = match Evidence::of(&trials) {
         evidence if question.changes.unblocks => evidence?.explained(&trials),
         Ok(evidence) => evidence,

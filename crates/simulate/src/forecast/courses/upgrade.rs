@@ -18,7 +18,7 @@ use crate::forecast::question::pool::Pool;
 use crate::simulate::{Case, Doubts, World};
 
 /// One way in which an upgrade may go.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 pub struct Trial<'q> {
     pub case: Case,
     /// The nodes in another order than by name, or only some of them.

@@ -62,9 +62,7 @@ impl<'q> Cases<'q> {
         let untried: Vec<BudgetKey> = untried.into_iter().flatten().map(|(key, _)| key).collect();
 
         let mut worst = vec![(slowest.clone(), slow)];
-        for tried in trials.simulator.workers.map(&suspects, |suspect| until_one_passes(trials, suspect)) {
-            worst.extend(tried?);
-        }
+        worst.extend(try_suspects(trials, &suspects)?);
         let mut others = suspects::of_webhooks(trials);
         if lacks_room {
             let orders = room::extreme_orders(cluster, pool);
@@ -104,14 +102,40 @@ impl<'q> Cases<'q> {
     }
 }
 
-/// Runs the trials of budgets that are alike. If one passes, so would the others.
-fn until_one_passes<'q>(trials: &PoolTrials<'q>, suspect: &Suspect<'q>) -> Result<Vec<Tried<'q>>, Limit> {
+/// Tries the most suspect budget first, because its trial may show others too. Those that the caller does not ask about can only add a
+/// doubt, so they are left out beside another cause.
+fn try_suspects<'q>(trials: &PoolTrials<'q>, suspects: &[Suspect<'q>]) -> Result<Vec<Tried<'q>>, Limit> {
+    let is_asked = |key: &BudgetKey| trials.asked.is_none_or(|asked| asked.contains(key));
+    let (asked, others): (Vec<_>, Vec<_>) =
+        suspects.iter().partition(|suspect| suspect.iter().any(|(key, _)| is_asked(key)));
+    let (first, further) = asked.split_at(asked.len().min(1));
+    let mut all: Vec<Tried<'q>> = Vec::new();
+    for (group, is_needed) in [(first, true), (further, true), (&others, false)] {
+        if is_needed || all.iter().all(|(_, course)| course.causes.is_empty()) {
+            let tried =
+                trials.simulator.workers.map(group, |suspect| until_one_passes(trials, suspect, &all));
+            all.extend(tried.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten());
+        }
+    }
+    Ok(all)
+}
+
+/// Runs the trials of budgets that are alike, unless they have failed before. If one passes, so would the others.
+fn until_one_passes<'q>(
+    trials: &PoolTrials<'q>,
+    suspect: &Suspect<'q>,
+    before: &[Tried<'q>],
+) -> Result<Vec<Tried<'q>>, Limit> {
+    let has_failed = |key: &BudgetKey, tried: &[Tried<'q>]| {
+        let culprit = Culprit::Budget(key.clone());
+        before.iter().chain(tried).any(|(_, course)| course.causes.contains_key(&culprit))
+    };
     let mut tried = Vec::new();
     for (key, trial) in suspect.iter().filter_map(|(key, trial)| Some((key, trial.as_ref()?))) {
-        let course = trials.run(trial, &[], &|_| false)?;
-        let has_passed = !course.causes.contains_key(&Culprit::Budget(key.clone()));
-        tried.push((trial.clone(), course));
-        if has_passed {
+        if !has_failed(key, &tried) {
+            tried.push((trial.clone(), trials.run(trial, &[], &|_| false)?));
+        }
+        if !has_failed(key, &tried) {
             break;
         }
     }

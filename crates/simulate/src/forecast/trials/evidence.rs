@@ -11,7 +11,7 @@ use crate::cluster::BudgetKey;
 use crate::forecast::courses::causes::{Culprit, Found};
 use crate::forecast::courses::limits::Limit;
 use crate::forecast::courses::upgrade::Trial;
-use crate::simulate::Doubt;
+use crate::simulate::{Doubt, Doubts};
 
 /// For how many culprits of a pool the conditions are sought.
 const MAX_EXAMINED: usize = 10;
@@ -60,11 +60,31 @@ impl<'q> Evidence<'q> {
     pub fn explained(mut self, trials: &PoolTrials<'q>) -> Self {
         let others = self.doubted.split_off(self.doubted.len().min(MAX_EXAMINED));
         let whole = trials.spare() / 2 / self.doubted.len().max(1);
-        let mut doubted =
-            trials.simulator.workers.map(&self.doubted, |it| it.clone().examined(trials, whole));
+        let workers = trials.simulator.workers;
+        let of_trials = Vec::from_iter(self.doubted.chunk_by(|one, next| one.trial == next.trial));
+        let doubted = workers.map(&of_trials, |of_trial| by_order_alone(trials, of_trial)).concat();
+        let mut doubted = workers.map(&doubted, |it| it.clone().examined(trials, whole));
         doubted.extend(others);
         Self { doubted, faster: faster::search(trials, &self.cases), ..self }
     }
+}
+
+/// Repeats the partial trial of these culprits with no other doubt than the order. Most failures need no more.
+fn by_order_alone<'q>(trials: &PoolTrials<'q>, doubted: &[Doubted<'q>]) -> Vec<Doubted<'q>> {
+    let mut doubted = doubted.to_vec();
+    let Some(mut trial) = doubted.first().map(|first| first.trial.clone()) else { return doubted };
+    let others = Vec::from_iter(trial.case.doubts.without(Doubt::Order).iter());
+    if trial.is_whole() || others.len() < 2 {
+        return doubted;
+    }
+    trial.case.doubts = others.into_iter().fold(trial.case.doubts, Doubts::without);
+    let mut causes = trials.run(&trial, &[], &|_| false).map_or_default(|course| course.causes);
+    for doubted in &mut doubted {
+        if let Some(found) = causes.remove(&doubted.culprit) {
+            (doubted.trial, doubted.found) = (trial.clone(), found);
+        }
+    }
+    doubted
 }
 
 impl<'q> Doubted<'q> {

@@ -81,13 +81,15 @@ pub struct PoolTrials<'q> {
     pub pool: &'q Pool<'q>,
     /// The helper that runs during the trials, and the PDBs whose pods may need it.
     pub helper: Option<(Helper, Arc<BTreeSet<BudgetKey>>)>,
+    /// If it is set, the caller only asks for the verdict, and which of these PDBs still hold the upgrade.
+    pub asked: Option<&'q BTreeSet<BudgetKey>>,
     image: Option<Image<'q>>,
 }
 
 impl<'q> PoolTrials<'q> {
     pub fn new(simulator: &'q Simulator<'q>, pool: &'q Pool<'q>) -> Self {
         let image = Image::of(&simulator.before, pool, simulator.question.now);
-        Self { simulator, cluster: &simulator.before, pool, helper: None, image }
+        Self { simulator, cluster: &simulator.before, pool, helper: None, asked: None, image }
     }
 
     /// Returns how many whole simulations [`SPARE_PODS`] allows.
