@@ -336,8 +336,9 @@ bench-kured: database-packages # Compares reboots with kured's; needs root. [KUR
 bench-decisions: # Measures the time of a decision while 20 of 500 and of 5,000 nodes are drained.
 	@$(STAGE) "decisions" $(BENCH) --bench decisions
 
+# Only the plugin is measured, so the benchmark itself needs no optimization.
 bench-forecast: # Measures forecasts of plans and of upgrades, and doctor with many PDBs. [NODES=5000]
-	@$(STAGE) "forecasts" $(BENCH) --bench forecast -- $(NODES)
+	@$(STAGE) "forecasts" $(BENCH) --profile test --bench forecast -- $(NODES)
 
 bench-drain: testbed-newest # Compares the time of drains with kubectl drain. [ROUNDS=5 WORKLOAD=A|B RECORD=docs/development/benchmarks.md]
 	@$(STAGE) "release build" hack/static-build target/bench

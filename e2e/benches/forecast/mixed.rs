@@ -1,22 +1,21 @@
-//! The forecast of mixed clusters beside the time in which `budgets -A` reads them, with the plugin as the README installs it.
+//! The forecasts of mixed clusters, beside the time in which `budgets -A` reads them.
 
-use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
-use std::time::Duration;
+use std::path::Path;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::Result;
 use drainplan::forecast::upgrade::Provider;
 use harness::mixed::Mixed;
 use serde_json::Value;
 
 use super::cpu::{compare, least_time};
+use super::plugin::{Outcome, run, write};
 
 const MAX_BESIDE_READING: f64 = 20.0;
 const MAX_FOR_OTHER_SHAPES: f64 = 60.0;
 const MAX_FOR_TEN_TIMES_THE_NODES: f64 = 15.0;
 const MAX_GIGABYTES: f64 = 2.0;
-/// How often the memory of the plugin is read.
-const SAMPLE: Duration = Duration::from_millis(50);
+/// A plan with a soak of a day beside one without.
+const MAX_FOR_IDLE_TIME: f64 = 2.0;
 
 /// The CPU seconds of one forecast, and those of the reading.
 struct Cost {
@@ -25,26 +24,7 @@ struct Cost {
     gigabytes: f64,
 }
 
-/// Builds the plugin, and returns its path.
-pub fn install() -> Result<PathBuf> {
-    let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().context("no directory of builds")?;
-    let mut cargo = Command::new(env!("CARGO"));
-    cargo.args([
-        "build",
-        "--quiet",
-        "--locked",
-        "--profile",
-        "quick",
-        "--bin",
-        "kubectl-drainplan",
-        "--target-dir",
-    ]);
-    let status = cargo.arg(target).current_dir(harness::in_repository("")).status()?;
-    ensure!(status.success(), "cannot build the plugin");
-    Ok(target.join("quick/kubectl-drainplan"))
-}
-
-pub fn measure(plugin: &Path, largest: usize) -> Result<bool> {
+pub fn measure_upgrades(plugin: &Path, largest: usize) -> Result<bool> {
     let mut holds = true;
     for provider in Provider::ALL {
         let name = provider.name();
@@ -81,60 +61,33 @@ pub fn measure(plugin: &Path, largest: usize) -> Result<bool> {
             holds &= compare(&what, cost.seconds / cost.reading, MAX_FOR_OTHER_SHAPES);
         }
     }
-    cost(plugin, "a plan, 100 nodes", &Mixed::usual(Provider::Eks, 100), &["-l", "kubernetes.io/hostname"])?;
     Ok(holds)
+}
+
+/// Measures plans over all nodes of a cluster.
+pub fn measure_plans(plugin: &Path, largest: usize) -> Result<bool> {
+    let all_nodes = ["-l", "kubernetes.io/hostname"];
+    for nodes in [100, 1_000].into_iter().filter(|nodes| *nodes <= largest) {
+        cost(plugin, &format!("a plan, {nodes} nodes"), &Mixed::usual(Provider::Eks, nodes), &all_nodes)?;
+    }
+    let without_trouble = Mixed { trouble_in: 0, ..Mixed::usual(Provider::Eks, 100) };
+    let [hurried, idle] = ["pace.soak=0s", "pace.soak=24h"].map(|soak| {
+        cost(plugin, &format!("a plan with {soak}"), &without_trouble, &[all_nodes, ["--set", soak]].concat())
+    });
+    Ok(compare("a soak of a day beside none", idle?.seconds / hurried?.seconds, MAX_FOR_IDLE_TIME))
 }
 
 fn cost(plugin: &Path, what: &str, cluster: &Mixed, flags: &[&str]) -> Result<Cost> {
     let dump = write(cluster)?;
     let repeats = u32::try_from(1_000 / cluster.nodes)?.max(1);
     let reading = least_time(repeats, || run(plugin, &["budgets", "-A"], &dump).map(drop))?;
-    let mut last = (Value::Null, 0.0);
+    let mut last = Outcome::default();
     let seconds = least_time(1, || {
         last = run(plugin, &[&["forecast", "-o", "json"], flags].concat(), &dump)?;
         Ok(())
     })?;
-    let (answer, gigabytes) = last;
+    let Outcome { answer, gigabytes, .. } = last;
     let effort = answer.get("effort").map_or_default(Value::to_string);
     println!("{what}: {seconds:.2} s, {:.1} times the reading of {reading:.2} s {effort}", seconds / reading);
     Ok(Cost { seconds, reading, gigabytes })
-}
-
-/// Writes the dump of a cluster, and returns its path.
-pub fn write(cluster: &Mixed) -> Result<PathBuf> {
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("mixed.json");
-    std::fs::write(&path, cluster.dump())?;
-    Ok(path)
-}
-
-/// Returns the JSON that a command prints, if any, and its largest memory in gigabytes.
-pub fn run(plugin: &Path, arguments: &[&str], dump: &Path) -> Result<(Value, f64)> {
-    let printed = dump.with_extension("out");
-    let mut command = Command::new(plugin);
-    command
-        .args(arguments)
-        .arg("--from")
-        .arg(dump)
-        .stdout(std::fs::File::create(&printed)?)
-        .stderr(Stdio::null());
-    let mut child = command.spawn()?;
-    let mut gigabytes = 0.0;
-    let status = loop {
-        if let Some(status) = child.try_wait()? {
-            break status;
-        }
-        let state = std::fs::read_to_string(format!("/proc/{}/status", child.id())).unwrap_or_default();
-        let peak = state
-            .lines()
-            .find_map(|line| line.strip_prefix("VmHWM:")?.trim_end_matches("kB").trim().parse::<f64>().ok());
-        gigabytes = peak.map_or(gigabytes, |kilobytes| kilobytes / 1e6);
-        std::thread::sleep(SAMPLE);
-    };
-    ensure!(matches!(status.code(), Some(0 | 3)), "{arguments:?}: {status}");
-    let answer = if arguments.contains(&"json") {
-        serde_json::from_slice(&std::fs::read(printed)?)?
-    } else {
-        Value::Null
-    };
-    Ok((answer, gigabytes))
 }

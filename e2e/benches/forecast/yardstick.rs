@@ -9,7 +9,7 @@ use anyhow::{Context as _, Result};
 use harness::mixed::Mixed;
 use serde_json::Value;
 
-use super::upgrades::{run, write};
+use super::plugin::{run, write};
 
 /// Prints each line that the plugin answers differently. Returns whether there is none.
 pub fn agrees(plugin: &Path) -> Result<bool> {
@@ -17,7 +17,7 @@ pub fn agrees(plugin: &Path) -> Result<bool> {
     let lines = include_str!("yardstick.txt").lines();
     for line in lines.clone() {
         let (seed, kept) = line.split_once(' ').context("a line without a seed")?;
-        let (answer, _) = run(plugin, &["forecast", "-o", "json"], &write(&Mixed::small(seed.parse()?))?)?;
+        let answer = run(plugin, &["forecast", "-o", "json"], &write(&Mixed::small(seed.parse()?))?)?.answer;
         let present =
             Vec::from_iter(items(&answer, "pools").map(summary).collect::<BTreeSet<_>>()).join("; ");
         if present != kept {
