@@ -153,10 +153,11 @@ impl Writer<'_> {
                 plural(*left, "is", "are")
             ),
         };
+        let pool = self.pool.name;
         let tried = self.faster.get(&budget.key()).map(|Faster { field, value, longest_drain, .. }| {
             let gain = match longest_drain {
-                Some(seconds) => format!("the longest drain takes {}", span(*seconds)),
-                None => "its pods leave in time".to_owned(),
+                Some(seconds) => format!("the longest drain in pool {pool} takes {}", span(*seconds)),
+                None => format!("its pods leave pool {pool} in time"),
             };
             Remedy::edit_budget(format!("in PDB {name} write {field}: {value}, with which {gain}"))
                 .by(Some(patch(budget, field, *value)))

@@ -136,6 +136,35 @@ fn the_one_finding_of_a_slow_budget_advises_enough_for_each_pool() {
 }
 
 #[test]
+fn a_number_that_helps_only_one_pool_says_so() {
+    for (pods, helped) in [([8, 1, 4], "main"), ([4, 1, 8], "other")] {
+        let nodes = Vec::from_iter(NODES.into_iter().zip(pods).flat_map(|(node, pods)| vec![node; pods]));
+        let label = json!({"metadata": {"labels": {Provider::Eks.pool_label(): "other"}}});
+        let objects = pool(Provider::Eks).service("jvm", &nodes, 420).change("Node", "a", &label);
+        let question = objects.budget("jvm", &json!({"maxUnavailable": 1})).question();
+        let mut report = upgrade::forecast(&question, &OneByOne).unwrap();
+        let hopeless = report.pools.iter_mut().find(|pool| pool.name != helped).unwrap();
+        hopeless.problems[0].advised_allowance = None;
+        hopeless.problems[0].problem.message.remedies = vec![crate::api::Remedy::other("add a new pool")];
+        let [(_, told)] = &report.outline(true).errors[..] else { panic!("{report:#?}") };
+        let [number, other] = &told.message.remedies[..] else { panic!("{told:#?}") };
+        assert!(
+            number.text.contains(&format!("pool {helped}")) && other.text == "add a new pool",
+            "{told:#?}"
+        );
+    }
+}
+
+#[test]
+fn the_limit_that_another_slow_budget_has_reached_is_not_the_time_of_a_remedy() {
+    let objects = ["api", "jvm"].iter().fold(pool(Provider::Eks), |objects, name| {
+        objects.service(name, &NODES.repeat(4), 420).budget(name, &json!({"maxUnavailable": 1}))
+    });
+    let said = problems(&objects.upgraded());
+    assert!(said.matches("write maxUnavailable: 2").count() == 2 && !said.contains("takes 15m"), "{said}");
+}
+
+#[test]
 fn causes_on_nodes_after_the_failure_are_named_too() {
     let objects = blocked(Provider::Eks).service("queue", &["c"], 5);
     let said = problems(&objects.budget("queue", &json!({"minAvailable": 1})).upgraded());
@@ -232,7 +261,7 @@ fn an_upgrade_that_has_begun_is_noted_and_keeps_its_cause() {
 fn a_remedy_names_no_time_while_another_cause_remains() {
     let objects = blocked(Provider::Eks).service("jvm", &NODES.repeat(7), 420);
     let said = problems(&objects.budget("jvm", &json!({"maxUnavailable": 1})).upgraded());
-    assert!(said.contains("write maxUnavailable: 3, with which its pods leave in time"), "{said}");
+    assert!(said.contains("write maxUnavailable: 3, with which its pods leave pool main in time"), "{said}");
 }
 
 #[test]

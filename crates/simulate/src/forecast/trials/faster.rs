@@ -40,6 +40,8 @@ struct Search<'c> {
     next: i32,
     /// The longest drain of its own trial, with the last number that was enough.
     longest_drain: Option<i64>,
+    /// Whether another budget has failed in that trial, whose time then says nothing.
+    has_other_cause: bool,
 }
 
 /// Returns the changes that have worked. The budget of an operator stays as it is.
@@ -58,7 +60,9 @@ pub fn search(trials: &PoolTrials<'_>, cases: &Cases<'_>) -> BTreeMap<BudgetKey,
         None => whole.iter().any(|(_, course)| search.cause_in(course).is_some()).then(|| search.clone()),
     });
     let mut searches: Vec<Search<'_>> = begun.into_iter().flatten().collect();
-    let has_other_cause = searches.len() < causes.len() || !cases.untried.is_empty();
+    let has_other_cause = searches.len() < causes.len()
+        || !cases.untried.is_empty()
+        || searches.iter().any(|search| search.has_other_cause);
     let whole: Vec<Trial<'_>> = whole.into_iter().map(|(trial, _)| trial.clone()).collect();
 
     let (mut best, mut has_news) = (BTreeMap::new(), !searches.is_empty());
@@ -101,6 +105,7 @@ impl<'c> Search<'c> {
             enough: None,
             next: present.allowed,
             longest_drain: None,
+            has_other_cause: false,
         };
         search.learn(Some(cause)).then_some(search)
     }
@@ -119,7 +124,8 @@ impl<'c> Search<'c> {
             let course = trials.run(trial, &[self.changed()], &|_| false).ok()?;
             let cause = self.cause_in(&course);
             if cause.is_none() {
-                self.longest_drain = course.longest_drain();
+                (self.longest_drain, self.has_other_cause) =
+                    (course.longest_drain(), !course.causes.is_empty());
             }
             if !self.learn(cause) {
                 break;

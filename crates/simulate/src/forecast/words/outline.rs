@@ -158,16 +158,20 @@ fn once_for_each_budget(causes: Listed<'_>) -> Listed<'_> {
     firsts
 }
 
-/// Advises the change of a slow PDB that its slowest pool needs.
+/// Advises the change of a slow PDB that its slowest pool needs, and what helps the pools in which no change is enough.
 fn advise_for_all(first: &mut PoolProblem, others: &Listed<'_>) {
-    let is_edit = |remedy: &Remedy| remedy.kind == RemedyKind::EditBudget;
-    let slowest = others.iter().map(|(_, other)| other).max_by_key(|other| other.advised_allowance);
-    if let Some(slowest) =
-        slowest.filter(|it| first.advised_allowance.is_some_and(|own| Some(own) < it.advised_allowance))
-        && let Some(larger) = slowest.message.remedies.iter().find(|remedy| is_edit(remedy))
-        && let Some(own) = first.problem.message.remedies.iter_mut().find(|remedy| is_edit(remedy))
-    {
-        own.clone_from(larger);
+    for (_, other) in others {
+        let remedies = &mut first.problem.message.remedies;
+        if first.advised_allowance < other.advised_allowance {
+            first.advised_allowance = other.advised_allowance;
+            let is_edit = |remedy: &Remedy| remedy.kind == RemedyKind::EditBudget;
+            remedies.retain(|remedy| !is_edit(remedy));
+            remedies.extend(other.message.remedies.iter().filter(|remedy| is_edit(remedy)).cloned());
+            remedies.sort_by_key(|remedy| remedy.command.is_none());
+        } else if first.advised_allowance.is_some() && other.advised_allowance.is_none() {
+            let lacking = other.message.remedies.iter().filter(|remedy| !remedies.contains(remedy));
+            remedies.extend(Vec::from_iter(lacking.cloned()));
+        }
     }
 }
 
