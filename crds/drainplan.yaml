@@ -1806,8 +1806,8 @@ spec:
               expectedEnd:
                 description: |-
                   When the plan will end if nothing changes. The controller simulates the plan on a copy of the cluster, and repeats the
-                  simulation while the plan runs. The field is absent if a node is expected to fail, and in clusters with more than
-                  30,000 pods. `kubectl drainplan forecast` shows the details.
+                  simulation while the plan runs. The field is absent if a node is expected to fail, or if the cluster is too large
+                  to be simulated. `kubectl drainplan forecast` shows the details.
                 format: date-time
                 type: string
               finishedAt:

@@ -30,7 +30,7 @@ const MAX_PAUSE: Duration = Duration::from_mins(5);
 /// How long the simulation of one plan may take.
 const MAX_DURATION: Duration = Duration::from_mins(1);
 /// Copies of larger clusters would need too much memory. `kubectl drainplan forecast` does not have this limit.
-const MAX_PODS: usize = 30_000;
+const MAX_PODS: usize = 60_000;
 
 /// How the plans will go, by their uids.
 pub type Courses = HashMap<String, ExpectedCourse>;
@@ -292,7 +292,7 @@ mod tests {
         let mut forecaster = started(cluster, false, false);
         assert!(forecaster.running.is_some());
         let why = forecaster.result().await["p"].declined.clone().unwrap();
-        assert!(why.starts_with("the cluster has more than 30000 pods"), "{why}");
+        assert!(why.starts_with("the cluster has more than 60000 pods"), "{why}");
     }
 
     #[test]

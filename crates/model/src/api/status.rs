@@ -53,8 +53,8 @@ pub struct DrainPlanStatus {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing_nodes: Vec<String>,
     /// When the plan will end if nothing changes. The controller simulates the plan on a copy of the cluster, and repeats the
-    /// simulation while the plan runs. The field is absent if a node is expected to fail, and in clusters with more than
-    /// 30,000 pods. `kubectl drainplan forecast` shows the details.
+    /// simulation while the plan runs. The field is absent if a node is expected to fail, or if the cluster is too large
+    /// to be simulated. `kubectl drainplan forecast` shows the details.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub expected_end: Option<Time>,
     /// When the next window opens.
