@@ -155,12 +155,25 @@ fn a_number_that_helps_only_one_pool_says_so() {
     }
 }
 
+/// Returns a pool with workloads that each have four slow pods on each node.
+fn slow_workloads(names: &[&str]) -> Objects {
+    names.iter().fold(pool(Provider::Eks), |objects, name| {
+        objects.service(name, &NODES.repeat(4), 420).budget(name, &json!({"maxUnavailable": 1}))
+    })
+}
+
+#[test]
+fn one_trial_answers_for_all_slow_budgets_that_it_shows() {
+    let partial_trials = |names: &[&str]| {
+        let effort = upgrade::forecast(&slow_workloads(names).question(), &OneByOne).unwrap().effort;
+        effort.simulations - effort.whole_simulations
+    };
+    assert!(partial_trials(&["api", "jvm"]) < 2 * partial_trials(&["api"]));
+}
+
 #[test]
 fn the_limit_that_another_slow_budget_has_reached_is_not_the_time_of_a_remedy() {
-    let objects = ["api", "jvm"].iter().fold(pool(Provider::Eks), |objects, name| {
-        objects.service(name, &NODES.repeat(4), 420).budget(name, &json!({"maxUnavailable": 1}))
-    });
-    let said = problems(&objects.upgraded());
+    let said = problems(&slow_workloads(&["api", "jvm"]).upgraded());
     assert!(said.matches("write maxUnavailable: 2").count() == 2 && !said.contains("takes 15m"), "{said}");
 }
 
