@@ -13,7 +13,6 @@ use std::process::{Command, ExitCode};
 
 use anyhow::{Result, ensure};
 use harness::schedule::Need;
-
 use runner::Test;
 
 fn main() -> Result<ExitCode> {

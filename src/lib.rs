@@ -44,19 +44,10 @@
 #[doc(inline)]
 pub use drainplan_model::api;
 
-// The other modules are public for drainplan's own programs and tests. `docs/development/architecture.md` is a map of them.
+// These modules are public for drainplan's own programs and tests. `docs/development/architecture.md` is a map of them.
 #[cfg(feature = "client")]
 #[doc(hidden)]
 pub mod cli;
 #[cfg(feature = "client")]
 #[doc(hidden)]
 pub mod controller;
-
-#[doc(hidden)]
-pub use drainplan_explain::{budget, explain, memory, scheduler};
-#[doc(hidden)]
-pub use drainplan_model::cluster;
-#[doc(hidden)]
-pub use drainplan_planner::{other_drains, planner, reconciler};
-#[doc(hidden)]
-pub use drainplan_simulate::{forecast, lab, simulate};

@@ -4,13 +4,13 @@
 
 use std::collections::BTreeMap;
 
-use drainplan::api::{Canary, DrainPlanSpec};
+use drainplan_model::api::{Canary, DrainPlanSpec};
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
 /// Returns the defaults that are one value, and not words such as "any name", by a path such as `checks[].for`.
 fn documented_defaults() -> BTreeMap<String, String> {
-    let crd = json!(drainplan::api::crd());
+    let crd = json!(drainplan_model::api::crd());
     defaults_in(&crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"], "")
 }
 
@@ -98,7 +98,7 @@ fn with(field: &str, value: Value) -> Value {
 
 /// Returns a valid value that is not the default.
 fn another(field: &str, default: &Value) -> Value {
-    let crd = json!(drainplan::api::crd());
+    let crd = json!(drainplan_model::api::crd());
     let spec = &crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"];
     let schema = field.split('.').fold(spec, |schema, name| &schema["properties"][name]);
     match (schema["enum"].as_array(), default) {

@@ -6,9 +6,9 @@
 #[path = "../e2e/harness/mixed.rs"]
 mod mixed;
 
-use drainplan::cluster::Files;
-use drainplan::forecast::upgrade::{Changes, Provider, UpgradeQuestion, forecast};
-use drainplan::forecast::{Assumptions, OneByOne};
+use drainplan_model::cluster::Files;
+use drainplan_simulate::forecast::upgrade::{Changes, Provider, UpgradeQuestion, forecast};
+use drainplan_simulate::forecast::{Assumptions, OneByOne};
 use mixed::Mixed;
 
 /// Without `unblock` and with it: the expected case, the worst one, and up to four variations of it. Two more confirm the remedies.

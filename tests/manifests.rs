@@ -7,8 +7,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use drainplan::api::{DrainPlan, names};
-use drainplan::cluster::ObjectKind;
+use drainplan_model::api::{DrainPlan, names};
+use drainplan_model::cluster::ObjectKind;
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;

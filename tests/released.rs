@@ -11,10 +11,10 @@ use std::process::{Command, Output, Stdio};
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use drainplan::api::{DrainPlan, DrainPlanStatus, names};
-use drainplan::cluster::Node;
-use drainplan::planner::NodeRecord;
-use drainplan::planner::agent::{self, Machine, Step};
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, names};
+use drainplan_model::cluster::Node;
+use drainplan_planner::planner::NodeRecord;
+use drainplan_planner::planner::agent::{self, Machine, Step};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -51,8 +51,10 @@ fn run(arguments: &[&str], plan: &Value) -> Output {
 
 fn lab(mut request: Value, now: &Value) -> Value {
     request["now"] = now.clone();
-    serde_json::from_str(&drainplan::lab::answer(&request.to_string(), None, &|| ControlFlow::Continue(())))
-        .unwrap()
+    serde_json::from_str(&drainplan_simulate::lab::answer(&request.to_string(), None, &|| {
+        ControlFlow::Continue(())
+    }))
+    .unwrap()
 }
 
 /// Returns the nodes that are drained in an answer of the lab.

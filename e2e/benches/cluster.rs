@@ -9,15 +9,13 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use drainplan_model::cluster::{Cluster, ObjectEvent, ObjectKind, Watched, WireObject, kinds};
+use drainplan_planner::planner::Settings;
+use drainplan_planner::reconciler::{Now, Outcome, PlanChange, Reconciler};
 use harness::large::objects;
-use kube::core::WatchEvent;
-
-use objects::{REPLICAS, pod, replica_set};
-
-use drainplan::cluster::{Cluster, ObjectEvent, ObjectKind, Watched, WireObject, kinds};
-use drainplan::planner::Settings;
-use drainplan::reconciler::{Now, Outcome, PlanChange, Reconciler};
 use jiff::Timestamp;
+use kube::core::WatchEvent;
+use objects::{REPLICAS, pod, replica_set};
 
 const FEW_PODS: usize = 1_000;
 const NODES: usize = 5_000;

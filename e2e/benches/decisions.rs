@@ -8,17 +8,16 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::DrainPlan;
-use drainplan::api::names::CLAIM;
-use drainplan::cluster::{Cluster, ObjectEvent, ObjectKind, WireObject};
-use drainplan::memory::Permission;
-use drainplan::planner::{Request, Settings};
-use drainplan::reconciler::{Failure, Now, ObservedPlan, Outcome, PlanChange, Reconciler};
+use drainplan_explain::memory::Permission;
+use drainplan_model::api::DrainPlan;
+use drainplan_model::api::names::CLAIM;
+use drainplan_model::cluster::{Cluster, ObjectEvent, ObjectKind, WireObject};
+use drainplan_planner::planner::{Request, Settings};
+use drainplan_planner::reconciler::{Failure, Now, ObservedPlan, Outcome, PlanChange, Reconciler};
 use harness::large::objects;
 use jiff::{SignedDuration, Timestamp};
-use serde_json::{Value, json};
-
 use objects::{REPLICAS, node_name, owner, pod, replica_set};
+use serde_json::{Value, json};
 
 const PODS_PER_NODE: usize = 30;
 const DRAINING: usize = 20;

@@ -1,7 +1,7 @@
 //! The commands of the guide "A bad update".
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase, names};
+use drainplan_model::api::{DrainPlanStatus, PlanPhase, names};
 use harness::{CaseEnv, PlanRun, cordoned, nodes};
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! Messages about pods that wait for the plan, for budgets and for replacements.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{CaseEnv, PlanRun, Template, is_ready, node_of};
 use kube::ResourceExt as _;
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 use std::process::Stdio;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{CheckResult, DrainPlanStatus, PlanPhase, condition, names};
+use drainplan_model::api::{CheckResult, DrainPlanStatus, PlanPhase, condition, names};
 use futures::{StreamExt as _, TryStreamExt as _};
 use harness::{CaseEnv, Custom, PlanRun, in_effect, in_repository, program};
 use k8s_openapi::api::admissionregistration::v1::{

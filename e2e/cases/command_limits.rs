@@ -7,7 +7,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{PlanPhase, names};
+use drainplan_model::api::{PlanPhase, names};
 use harness::{CaseEnv, Custom, Request, Template, command, cordoned, program};
 use k8s_openapi::api::core::v1::{Pod, ServiceAccount};
 use k8s_openapi::api::rbac::v1::ClusterRoleBinding;

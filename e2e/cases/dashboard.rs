@@ -5,7 +5,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::names;
+use drainplan_model::api::names;
 use harness::{CaseEnv, Template, command, in_repository, nodes};
 use jiff::Timestamp;
 use serde_json::{Value, json};

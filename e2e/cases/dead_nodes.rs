@@ -1,7 +1,7 @@
 //! Nodes whose machine is off, and the pod garbage collection of the real controller manager there.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodePhase, NodeReason, PlanPhase};
+use drainplan_model::api::{NodePhase, NodeReason, PlanPhase};
 use harness::{CaseEnv, Template, node_of, terminating, uid};
 use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt as _;

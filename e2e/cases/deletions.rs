@@ -1,7 +1,7 @@
 //! Pods that are deleted past their PDBs: by a restart, or at the deadline of their node as the last resort.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{PlanPhase, names};
+use drainplan_model::api::{PlanPhase, names};
 use harness::{CaseEnv, Recorder, Request, Template, TestNamespace, ensure_always_ready, node_of};
 use k8s_openapi::api::core::v1::{Namespace, Pod};
 use k8s_openapi::api::events::v1::Event;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodePhase, PlanPhase};
+use drainplan_model::api::{NodePhase, PlanPhase};
 use harness::{CaseEnv, Recorder, Template, is_ready, node_of, owned_by, ready_pods, terminating, uid};
 use k8s_openapi::api::admissionregistration::v1::MutatingWebhookConfiguration;
 use k8s_openapi::api::batch::v1::Job;

@@ -5,8 +5,8 @@ use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{PlanPhase, names};
-use drainplan::cluster::{Accept, Notes, manifests};
+use drainplan_model::api::{PlanPhase, names};
+use drainplan_model::cluster::{Accept, Notes, manifests};
 use futures::future::try_join_all;
 use harness::{
     CaseEnv, FaultyProxy, Request, Template, cordoned, drainplan_keys, in_effect, nodes, program, uid,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodePhase, NodeReason, PlanPhase, condition};
+use drainplan_model::api::{NodePhase, NodeReason, PlanPhase, condition};
 use harness::{CaseEnv, Check, Template};
 use serde_json::json;
 

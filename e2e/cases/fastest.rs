@@ -1,7 +1,7 @@
 //! `pace.awaitCapacity` and `pace.order: Fastest`.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase, names};
+use drainplan_model::api::{DrainPlanStatus, PlanPhase, names};
 use harness::{CaseEnv, Check, Recorder, Template, is_ready, terminating};
 use k8s_openapi::api::rbac::v1::ClusterRole;
 use kube::ResourceExt as _;

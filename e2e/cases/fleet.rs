@@ -1,7 +1,7 @@
 //! Machines with pods that stay on them, for the cases of unattended maintenance.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase};
+use drainplan_model::api::{DrainPlanStatus, NodePhase};
 use harness::{CaseEnv, PlanRun, Template, is_ready, node_of, nodes};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use kube::api::{ListParams, Patch, PatchParams};

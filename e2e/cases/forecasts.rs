@@ -3,7 +3,7 @@
 use std::process::{Command, Output};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlan, DrainPlanStatus, PlanPhase, condition};
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, PlanPhase, condition};
 use harness::{CaseEnv, PlanRun, Template, describe_status, nodes, program};
 use k8s_openapi::api::core::v1::ResourceQuota;
 use kube::Api;

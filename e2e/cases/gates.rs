@@ -1,7 +1,7 @@
 //! Conditions for the start of a node, and the owners of evicted pods.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, PlanPhase, condition};
 use harness::{CaseEnv, Check, Request, Template, allowed, node_of, uid};
 use k8s_openapi::api::apps::v1::ReplicaSet;
 use k8s_openapi::api::core::v1::{Node, ResourceQuota};

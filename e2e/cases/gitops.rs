@@ -1,7 +1,7 @@
 //! Plans in pipelines: `kubectl wait`, and changes of a spec.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, PlanPhase};
 use harness::{CaseEnv, Template};
 use jiff::SignedDuration;
 use serde_json::json;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{JobPhase, JobStatus, JobStep, PlanPhase, names};
+use drainplan_model::api::{JobPhase, JobStatus, JobStep, PlanPhase, names};
 use harness::{CaseEnv, Check, Controller, PlanRun, Recorder, Template, TestNamespace, nodes};
 use k8s_openapi::api::batch::v1::{CronJob, Job};
 use k8s_openapi::api::core::v1::{Pod, ResourceQuota};

@@ -1,4 +1,4 @@
-//! The example in the documentation of `drainplan::api`.
+//! The example in the documentation of `drainplan_model::api`.
 
 #[path = "../../examples/drain_node.rs"]
 #[allow(dead_code, reason = "the case has a client of its own, and does not call main")]

@@ -1,7 +1,7 @@
 //! A plan with defaults loses no data, and leaves no pod without a node.
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase, NodeReason, PlanPhase};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, NodeReason, PlanPhase};
 use harness::{CaseEnv, Check, Template, node_of};
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! The next machine is taken only when the last one is really back.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
 use harness::{CaseEnv, Template, cordoned};
 use jiff::Timestamp;
 use k8s_openapi::api::apps::v1::{DaemonSet, Deployment};

@@ -1,7 +1,7 @@
 //! Nodes in maintenance.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition, names};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, PlanPhase, condition, names};
 use harness::{
     CaseEnv, Check, PlanRun, Recorder, Template, boot_id, cordoned, drainplan_keys, node_of, nodes,
 };

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{CaseEnv, Check, Recorder, Template, is_ready};
 use k8s_openapi::api::events::v1::Event;
 use kube::api::DeleteParams;

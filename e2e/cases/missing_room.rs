@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{PlanPhase, condition};
+use drainplan_model::api::{PlanPhase, condition};
 use harness::{CaseEnv, Template, program};
 use serde_json::{Value, json};
 

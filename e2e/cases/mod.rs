@@ -76,9 +76,9 @@ mod within_budgets;
 mod wrong_assumptions;
 
 use anyhow::{Result, bail};
+use case::Case;
 
 use crate::runner::Test;
-use case::Case;
 
 /// Returns all cases, by number.
 pub fn tests() -> Result<Vec<Test>> {

@@ -11,7 +11,7 @@ use anyhow::{Context as _, Result, ensure};
 use axum::Router;
 use axum::body::Body;
 use axum::response::IntoResponse as _;
-use drainplan::api::{DrainPlanStatus, PlanPhase};
+use drainplan_model::api::{DrainPlanStatus, PlanPhase};
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use harness::{
     CaseEnv, Check, ConnectProxy, FaultyProxy, Https, PlanRun, Request, Template, Webhook, command,

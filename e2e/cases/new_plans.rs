@@ -3,7 +3,7 @@
 use std::io::{BufRead as _, BufReader};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlan, PlanPhase};
+use drainplan_model::api::{DrainPlan, PlanPhase};
 use harness::{CaseEnv, PlanRun, Template};
 use kube::Api;
 use serde_json::json;
@@ -145,7 +145,7 @@ async fn warns_of_a_spec_that_means_something_else(env: CaseEnv) -> Result<()> {
     answers(&env, &format!("status {}", plan.name), 0, &warnings).await?;
 
     plan.change(json!({"pace": {"maxConcurrentNodes": 200}})).await?;
-    let is_corrected = |status: &drainplan::api::DrainPlanStatus| {
+    let is_corrected = |status: &drainplan_model::api::DrainPlanStatus| {
         status.observed_generation == Some(2)
             && status.phase == Some(PlanPhase::Checked)
             && status.warnings.is_empty()

@@ -1,7 +1,7 @@
 //! Messages to a chat.
 
 use anyhow::{Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::nodes::{DEADLOCK, report_deadlock};
 use harness::{CaseEnv, Template};
 use serde_json::json;

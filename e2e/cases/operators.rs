@@ -1,7 +1,7 @@
 //! Pods that are moved by their operators, and machines that fail.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodePhase, PlanPhase, WaitingPod};
+use drainplan_model::api::{NodePhase, PlanPhase, WaitingPod};
 use harness::operators::{Behavior, HOST, Operator, Pool, ROLE};
 use harness::{
     CaseEnv, Check, Custom, Recorder, Template, Webhook, is_ready, node_of, owned_by, terminating,

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::operators::{Behavior, FILE_SERVER, Operator, Pool};
 use harness::{
     CaseEnv, Check, Custom, Recorder, Template, TestNamespace, Webhook, cordoned, ready_pods, terminating,

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodeReason, PlanPhase};
+use drainplan_model::api::{NodeReason, PlanPhase};
 use harness::{CaseEnv, Check, Controller, Recorder, Request, Template, node_of, owned_by, terminating, uid};
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::Lease;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase, NodeReason, PlanPhase, names};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, NodeReason, PlanPhase, names};
 use harness::{CaseEnv, Check, PlanRun, Request, Template};
 use serde_json::json;
 use tokio::time::sleep;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
 use harness::{CaseEnv, PlanRun, Recorder, Template, cordoned, drainplan_keys, node_of, nodes, uid};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use kube::ResourceExt as _;

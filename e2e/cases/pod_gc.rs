@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{CaseEnv, Check, Recorder, Template, TestNamespace, Testbed, nodes, terminating, uid};
 use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt as _;

@@ -1,9 +1,9 @@
 //! Which pods are evicted, and which pods prevent a drain.
 
 use anyhow::{Context as _, Result, bail, ensure};
-use drainplan::api::{NodeReason, NodeStatus, PlanPhase, WaitingPod};
-use drainplan::cluster::{Watched, WireObject, kinds};
 use drainplan::controller::protobuf;
+use drainplan_model::api::{NodeReason, NodeStatus, PlanPhase, WaitingPod};
+use drainplan_model::cluster::{Watched, WireObject, kinds};
 use futures::{Stream, StreamExt as _, TryStreamExt as _};
 use harness::{CaseEnv, Check, Recorder, Template, in_effect, is_ready, node_of, terminating, uid};
 use k8s_openapi::api::admissionregistration::v1::{

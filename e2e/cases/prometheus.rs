@@ -11,7 +11,7 @@ use axum::Router;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::Html;
 use axum::routing::{any, get, post};
-use drainplan::api::{CheckResult, PlanPhase};
+use drainplan_model::api::{CheckResult, PlanPhase};
 use harness::{CaseEnv, in_repository};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;

@@ -1,7 +1,7 @@
 //! The members of the control plane. Their roles count in the whole cluster, so each case has its own.
 
 use anyhow::{Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{CaseEnv, Installation, PlanRun, Template};
 use serde_json::json;
 

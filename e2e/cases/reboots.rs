@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{PlanPhase, names};
+use drainplan_model::api::{PlanPhase, names};
 use harness::{CaseEnv, Check, Recorder, Template, nodes};
 use k8s_openapi::api::core::v1::Pod;
 use kube::{Api, ResourceExt as _};

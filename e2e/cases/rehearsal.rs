@@ -3,7 +3,7 @@
 use std::fs;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodePhase, PlanPhase, names};
+use drainplan_model::api::{NodePhase, PlanPhase, names};
 use harness::operators::{Behavior, Operator};
 use harness::{CaseEnv, Check, Custom, PlanRun, Template, in_repository};
 use k8s_openapi::api::autoscaling::v2::HorizontalPodAutoscaler;

@@ -4,9 +4,8 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
 
-use super::new_plans::answers;
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{
+use drainplan_model::api::{
     Columns, DrainPlan, DrainPlanStatus, NewNodes, NodePhase, NodeReason, NodeStage, NodeStatus, PlanPhase,
     ProblemReason, Reason, StallReason, WarningReason, names,
 };
@@ -22,6 +21,7 @@ use serde_json::{Value, json};
 use super::case::{Case, own};
 use super::drain_command::{run, text};
 use super::fleet::{boot, label};
+use super::new_plans::answers;
 use super::recorded::{api, restore};
 use super::spellings::{apply_until, plan};
 use super::support::{TIMEOUT, report, says};

@@ -1,7 +1,7 @@
 //! Each printed command that changes something ends its problem.
 
 use anyhow::{Result, ensure};
-use drainplan::api::{PlanPhase, names};
+use drainplan_model::api::{PlanPhase, names};
 use harness::{CaseEnv, PlanRun, Template, cordoned};
 use serde_json::{Value, json};
 

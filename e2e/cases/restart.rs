@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodePhase, PlanPhase};
+use drainplan_model::api::{NodePhase, PlanPhase};
 use harness::{CaseEnv, Check, PlanRun, Template, node_of, uid};
 use k8s_openapi::api::coordination::v1::LeaseSpec;
 use kube::ResourceExt as _;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodeReason, PlanPhase, WaitingPod};
+use drainplan_model::api::{DrainPlanStatus, NodeReason, PlanPhase, WaitingPod};
 use harness::{CaseEnv, Check, Custom, PlanRun, Template, cordoned, in_effect};
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::rbac::v1::ClusterRole;

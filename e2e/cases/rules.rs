@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodeReason, PlanPhase};
+use drainplan_model::api::{NodeReason, PlanPhase};
 use harness::{CaseEnv, PlanRun, Recorder, Template, ready_pods, uid};
 use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt as _;

@@ -5,7 +5,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use drainplan::api::{DrainPlanStatus, LastRun, PlanPhase, condition};
+use drainplan_model::api::{DrainPlanStatus, LastRun, PlanPhase, condition};
 use harness::{CaseEnv, Check, PlanRun, Template, describe_status};
 use jiff::Timestamp;
 use serde_json::{Value, json};

@@ -6,16 +6,16 @@ mod wrong;
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use drainplan::api::{DrainPlan, PlanPhase, syntax};
+use drainplan_model::api::{DrainPlan, PlanPhase, syntax};
 use harness::CaseEnv;
 use kube::api::{ApiResource, DeleteParams, DynamicObject, Patch, PatchParams, PostParams};
 use kube::core::Status;
 use kube::{Api, Client};
 use serde_json::{Map, Value, json};
+use wrong::{MAY_BE_ZERO, Wrong, merge, spec, wrong};
 
 use super::case::{Case, shared};
 use super::support::TIMEOUT;
-use wrong::{MAY_BE_ZERO, Wrong, merge, spec, wrong};
 
 pub fn cases() -> Vec<Case> {
     vec![shared!(6, schema_refuses_wrong_plans)]
@@ -559,7 +559,7 @@ async fn a_plan_that_has_ended(env: &CaseEnv, api: &Api<DynamicObject>) -> Resul
 }
 
 fn spec_schema() -> Result<Value> {
-    let crd = serde_json::to_value(drainplan::api::crd())?;
+    let crd = serde_json::to_value(drainplan_model::api::crd())?;
     crd.pointer("/spec/versions/0/schema/openAPIV3Schema/properties/spec")
         .cloned()
         .context("no schema of the spec")

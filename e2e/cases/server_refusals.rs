@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{CaseEnv, Template, TestNamespace, Webhook};
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::api::flowcontrol::v1::{FlowSchema, PriorityLevelConfiguration};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Result, ensure};
-use drainplan::api::{NodePhase, NodeReason, PlanPhase};
+use drainplan_model::api::{NodePhase, NodeReason, PlanPhase};
 use harness::{CaseEnv, Check, Template, cordoned, uid};
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! Plans and commands that want the same node. The field managers here are those of a real API server.
 
 use anyhow::{Result, ensure};
-use drainplan::api::{NeedState, PlanPhase, names};
+use drainplan_model::api::{NeedState, PlanPhase, names};
 use harness::nodes::{DEADLOCK, report_deadlock};
 use harness::{CaseEnv, PlanRun};
 use serde_json::{Value, json};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use axum::Router;
 use axum::response::IntoResponse as _;
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{CaseEnv, Https, Request};
 use http::StatusCode;
 use serde_json::json;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Result, bail, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{CaseEnv, PlanRun, in_repository, nodes};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};

@@ -1,7 +1,7 @@
 //! Plans that run whenever a node needs them.
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlan, NeedState, PlanPhase, names};
+use drainplan_model::api::{DrainPlan, NeedState, PlanPhase, names};
 use harness::nodes::{DEADLOCK, report_deadlock, times_cordoned};
 use harness::{CaseEnv, PlanRun, Request, Template, cordoned};
 use k8s_openapi::api::core::v1::Node;

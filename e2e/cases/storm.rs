@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlan, PlanPhase};
-use drainplan::reconciler::Random;
+use drainplan_model::api::{DrainPlan, PlanPhase};
+use drainplan_planner::reconciler::Random;
 use harness::{CaseEnv, FaultyProxy, PlanRun, Request, Template, Webhook, describe_status};
 use jiff::Timestamp;
 use kube::Api;

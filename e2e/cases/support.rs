@@ -3,11 +3,10 @@
 use std::hash::{BuildHasher as _, RandomState};
 
 use anyhow::{Context as _, Result};
-use drainplan::api::{DrainPlanStatus, NodeStatus, WaitingPod, condition};
+use drainplan_model::api::{DrainPlanStatus, NodeStatus, WaitingPod, condition};
+pub use harness::TIMEOUT;
 use harness::{CaseEnv, PlanRun};
 use serde_json::{Value, json};
-
-pub use harness::TIMEOUT;
 
 /// Returns the spec of a plan over these nodes.
 pub fn over(nodes: &[String], node_timeout: &str, then: &str) -> Value {

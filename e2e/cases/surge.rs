@@ -1,7 +1,7 @@
 //! Pods that move without downtime, although their budget can never allow an eviction.
 
 use anyhow::{Context as _, Result, bail, ensure};
-use drainplan::api::{PlanPhase, names};
+use drainplan_model::api::{PlanPhase, names};
 use harness::{CaseEnv, Check, Recorder, Request, Template, ensure_always_ready, node_of};
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::autoscaling::v2::HorizontalPodAutoscaler;

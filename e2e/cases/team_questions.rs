@@ -1,7 +1,7 @@
 //! The questions of a platform team: reboot now, what is patched, what will it cost, and how to leave.
 
 use anyhow::{Result, ensure};
-use drainplan::api::{PlanPhase, names};
+use drainplan_model::api::{PlanPhase, names};
 use harness::{CaseEnv, PlanRun, Template, nodes};
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{PlanPhase, condition};
+use drainplan_model::api::{PlanPhase, condition};
 use futures::future::try_join_all;
 use harness::{CaseEnv, Check, Recorder, Template, TestNamespace};
 use k8s_openapi::api::events::v1::Event;

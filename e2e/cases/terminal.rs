@@ -1,7 +1,7 @@
 //! The live view in a pseudo-terminal, and the same commands without one.
 
 use anyhow::{Context as _, Result, bail, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{CaseEnv, Template, program};
 use pty_process::{Command, Pty, Size};
 use serde_json::json;

@@ -3,7 +3,7 @@
 use std::process::{Child, Command, Output};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use drainplan::api::{PlanPhase, names};
+use drainplan_model::api::{PlanPhase, names};
 use harness::{
     CaseEnv, FaultyProxy, Recorder, Template, command, ensure_always_ready, in_effect, in_repository,
     is_ready, node_of, uid,

@@ -1,7 +1,7 @@
 //! Plans and resource definitions of other versions, and manual changes.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase, StallReason, names};
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase, StallReason, names};
 use harness::{
     CaseEnv, Check, Installation, PlanRun, Recorder, Template, cordoned, drainplan_keys, in_effect, nodes,
 };

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase};
+use drainplan_model::api::{NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase};
 use harness::{CaseEnv, Check, Recorder, Template, is_ready, terminating, uid};
 use jiff::Timestamp;
 use k8s_openapi::api::apps::v1::ReplicaSet;

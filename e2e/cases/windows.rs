@@ -1,7 +1,7 @@
 //! Exclusions, with the real clock.
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase, condition};
+use drainplan_model::api::{DrainPlanStatus, PlanPhase, condition};
 use harness::{CaseEnv, Check, Request, Template, describe_status, uid};
 use jiff::Timestamp;
 use serde_json::{Value, json};

@@ -5,7 +5,7 @@ use std::convert::Infallible;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{PlanPhase, names};
+use drainplan_model::api::{PlanPhase, names};
 use harness::{CaseEnv, Recorder, Request, Template, allowed, node_of, nodes, ready_pods, terminating, uid};
 use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt as _;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase, names};
+use drainplan_model::api::{DrainPlanStatus, PlanPhase, names};
 use harness::{CaseEnv, Recorder, Template, is_ready, node_of, terminating};
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::events::v1::Event;

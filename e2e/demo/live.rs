@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::Result;
-use drainplan::api::{DrainPlanStatus, NodePhase, NodeStatus, WaitingPod, condition};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, NodeStatus, WaitingPod, condition};
 use harness::{Check, Installation, Record, is_ready, node_of, ready_pods, terminating};
 use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt as _;

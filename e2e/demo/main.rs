@@ -22,7 +22,6 @@ use std::process::{Command, ExitCode, Stdio};
 
 use anyhow::{Context as _, Result, bail};
 use harness::{Installation, Testbed, unless_interrupted};
-
 use held::Load;
 use screen::say;
 use stage::Stages;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::Result;
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{Installation, PlanRun};
 
 use super::commands;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::Result;
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{Installation, PlanRun, Recorder, Request};
 use k8s_openapi::api::core::v1::Pod;
 use kube::Api;

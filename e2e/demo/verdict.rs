@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::Result;
-use drainplan::api::{DrainPlanStatus, NodePhase, Outlook, PlanPhase, WaitingPod};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, Outlook, PlanPhase, WaitingPod};
 use harness::{Check, Installation, Request, TIMEOUT, cordoned, drainplan_keys};
 use kube::ResourceExt as _;
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use drainplan::api::{DrainPlanStatus, NodePhase, Outlook};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, Outlook};
 
 use super::screen::{Colour, paint, say, wrap};
 

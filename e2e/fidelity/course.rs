@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 use std::time::Duration;
 
-use drainplan::api::DrainPlanStatus;
+use drainplan_model::api::DrainPlanStatus;
 use jiff::Timestamp;
 
 use super::drains::Drain;

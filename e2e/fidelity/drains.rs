@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
-use drainplan::cluster::{Amount, UnhealthyPolicy};
-use drainplan::simulate::{BudgetSetup, Delay, OwnerKind, WorkloadSetup};
+use drainplan_model::cluster::{Amount, UnhealthyPolicy};
+use drainplan_simulate::simulate::{BudgetSetup, Delay, OwnerKind, WorkloadSetup};
 use serde_json::{Value, json};
 
 /// Pods that fit on a node with enough room.

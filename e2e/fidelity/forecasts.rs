@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
-use drainplan::api::{DrainPlanStatus, PlanPhase};
-use drainplan::reconciler::Random;
+use drainplan_model::api::{DrainPlanStatus, PlanPhase};
+use drainplan_planner::reconciler::Random;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use harness::{CaseEnv, Installation, Template};
 use jiff::Timestamp;

@@ -1,8 +1,8 @@
 //! Twelve kinds of clusters, drawn from a seed. Their pods take seconds to start and to stop, as real ones do.
 
-use drainplan::cluster::Amount;
-use drainplan::reconciler::Random;
-use drainplan::simulate::{Delay, OwnerKind, WorkloadSetup};
+use drainplan_model::cluster::Amount;
+use drainplan_planner::reconciler::Random;
+use drainplan_simulate::simulate::{Delay, OwnerKind, WorkloadSetup};
 use serde_json::json;
 
 use super::drains::{Drain, app, finished_job, max_unavailable, min_available, of_kind};

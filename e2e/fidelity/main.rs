@@ -16,9 +16,8 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result};
-use harness::{Installation, unless_interrupted};
-
 use course::Course;
+use harness::{Installation, unless_interrupted};
 
 /// Maximum median difference of the durations.
 const MAX_DIFFERENCE: f64 = 0.15;

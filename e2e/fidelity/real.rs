@@ -5,9 +5,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, bail};
-use drainplan::api::DrainPlanStatus;
-use drainplan::cluster::{Amount, UnhealthyPolicy};
-use drainplan::simulate::{BudgetSetup, Delay, OwnerKind, WorkloadSetup};
+use drainplan_model::api::DrainPlanStatus;
+use drainplan_model::cluster::{Amount, UnhealthyPolicy};
+use drainplan_simulate::simulate::{BudgetSetup, Delay, OwnerKind, WorkloadSetup};
 use harness::{CaseEnv, Check, Installation, Record, Recorder, Template, is_ready, node_of, nodes};
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Pod;

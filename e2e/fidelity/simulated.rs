@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::DrainPlan;
-use drainplan::cluster::BudgetKey;
-use drainplan::planner::{Settings, Waits};
-use drainplan::simulate::{BudgetSetup, Delay, NodeSetup, ScenarioStep, Timing, TraceEvent, World};
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::BudgetKey;
+use drainplan_planner::planner::{Settings, Waits};
+use drainplan_simulate::simulate::{BudgetSetup, Delay, NodeSetup, ScenarioStep, Timing, TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 

@@ -2,7 +2,7 @@
 
 use std::fmt::{Debug, Write as _};
 
-use drainplan::api::DrainPlan;
+use drainplan_model::api::DrainPlan;
 use k8s_openapi::api::core::v1::{Node, Pod};
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::api::ListParams;

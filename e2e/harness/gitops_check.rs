@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Result, anyhow, ensure};
-use drainplan::api::DrainPlan;
+use drainplan_model::api::DrainPlan;
 use futures::StreamExt as _;
 use kube::api::{ApiResource, DynamicObject, ListParams, WatchEvent, WatchParams};
 use kube::{Api, Client, Resource as _};

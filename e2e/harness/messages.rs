@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
-use drainplan::api::{NodeStatus, WaitingPod};
+use drainplan_model::api::{NodeStatus, WaitingPod};
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
@@ -174,7 +174,7 @@ impl CaseEnv {
         let text = |field: &str| of(field).as_str().map(str::to_owned);
         // A row has the remedy under a plan. Once no plan has the node, `explain` offers `unblock` before it.
         let (remedy, offer) =
-            (text("remedy").unwrap_or_default(), format!("{}, or ", drainplan::explain::UNBLOCK));
+            (text("remedy").unwrap_or_default(), format!("{}, or ", drainplan_explain::explain::UNBLOCK));
         Ok(Said {
             reason: text("reason").unwrap_or_else(|| "nothing".to_owned()),
             outlook: text("outlook").unwrap_or_default(),

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use drainplan::forecast::upgrade::Provider;
-use drainplan::reconciler::Random;
+use drainplan_planner::reconciler::Random;
+use drainplan_simulate::forecast::upgrade::Provider;
 use serde_json::{Value, json};
 
 pub const TAKEN_AT: &str = "2027-01-08T09:00:00Z";

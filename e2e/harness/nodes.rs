@@ -116,7 +116,8 @@ pub fn times_cordoned(nodes: &Recorder<Node>, name: &str) -> usize {
 /// Returns the conditions that drainplan has set on a node, such as `DrainInProgress`.
 pub fn drainplan_conditions(node: &Node) -> Vec<&str> {
     let conditions = node.status.iter().filter_map(|status| status.conditions.as_ref()).flatten();
-    let ours = conditions.filter(|it| it.reason.as_deref() == Some(drainplan::api::names::CONDITION_REASON));
+    let ours =
+        conditions.filter(|it| it.reason.as_deref() == Some(drainplan_model::api::names::CONDITION_REASON));
     let mut names: Vec<&str> = ours.map(|it| it.type_.as_str()).collect();
     names.sort_unstable();
     names
@@ -125,27 +126,27 @@ pub fn drainplan_conditions(node: &Node) -> Vec<&str> {
 /// Returns the annotations, labels and taints of drainplan on a node, except those that stay: the records of past work and the sign of the agent.
 pub fn drainplan_keys(node: &Node) -> Vec<String> {
     let ours = |(key, value): (&String, &String)| {
-        key.starts_with(drainplan::api::names::PREFIX).then(|| format!("{key}={value}"))
+        key.starts_with(drainplan_model::api::names::PREFIX).then(|| format!("{key}={value}"))
     };
     let taints = node.spec.iter().filter_map(|spec| spec.taints.as_ref()).flatten();
-    let taints = taints.filter(|taint| taint.key.starts_with(drainplan::api::names::PREFIX));
+    let taints = taints.filter(|taint| taint.key.starts_with(drainplan_model::api::names::PREFIX));
     node.annotations()
         .iter()
         .filter(|(key, _)| {
             ![
-                drainplan::api::names::LAST_RESULT,
-                drainplan::api::names::MAINTENANCE,
-                drainplan::api::names::REBOOT_AGENT,
-                drainplan::api::names::REBOOT_REQUIRED_SINCE,
+                drainplan_model::api::names::LAST_RESULT,
+                drainplan_model::api::names::MAINTENANCE,
+                drainplan_model::api::names::REBOOT_AGENT,
+                drainplan_model::api::names::REBOOT_REQUIRED_SINCE,
             ]
             .contains(&key.as_str())
         })
         // The details have a time. They count only if they have outlasted their cordon.
-        .filter(|(key, _)| *key != drainplan::api::names::CORDON_DETAILS || !cordoned(node))
+        .filter(|(key, _)| *key != drainplan_model::api::names::CORDON_DETAILS || !cordoned(node))
         // A failed node keeps autoscalers away.
         .filter(|(key, _)| {
-            *key != drainplan::api::names::MARKS
-                || !node.annotations().contains_key(drainplan::api::names::LEFT_CORDONED)
+            *key != drainplan_model::api::names::MARKS
+                || !node.annotations().contains_key(drainplan_model::api::names::LEFT_CORDONED)
         })
         .filter_map(ours)
         .chain(node.labels().iter().filter_map(ours))

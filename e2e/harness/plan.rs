@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
-use drainplan::api::{
+use drainplan_model::api::{
     DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeStatus, PlanPhase, WaitingPod, condition, names,
 };
 use kube::api::{DeleteParams, Patch, PatchParams, PostParams};

@@ -4,7 +4,7 @@ use std::process::Child;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
 use harness::PlanRun;
 use serde_json::json;
 

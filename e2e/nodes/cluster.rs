@@ -5,7 +5,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase};
+use drainplan_model::api::{DrainPlanStatus, PlanPhase};
 use harness::{PlanRun, Recorder, in_repository};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use kube::{Api, Client};

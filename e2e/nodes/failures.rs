@@ -1,7 +1,7 @@
 //! The controller on nodes that lose their power, or have another kind of address.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{Check, Recorder};
 use k8s_openapi::api::coordination::v1::Lease;
 use kube::Api;
@@ -34,8 +34,9 @@ pub async fn survives_a_power_cut_of_the_leader(cluster: &Cluster) -> Result<()>
     cluster.deploy_on(&node, "deaf").await?;
 
     let plan = cluster.plan("cut", over(&[&node])).await?;
-    let is_ending =
-        |status: &drainplan::api::DrainPlanStatus| status.nodes.iter().any(|node| node.pods_terminating > 0);
+    let is_ending = |status: &drainplan_model::api::DrainPlanStatus| {
+        status.nodes.iter().any(|node| node.pods_terminating > 0)
+    };
     plan.shows("a terminating pod", TIMEOUT, is_ending).await?;
     cluster.sh(&format!("testbed stop {node}")).await?;
     leader_after(&leases, &leader).await?;

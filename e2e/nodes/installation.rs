@@ -1,7 +1,7 @@
 //! `docs/start/install.md` from the first command to the last.
 
 use anyhow::{Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 
 use super::cluster::{Cluster, NODES, TIMEOUT, over};
 use super::requests;

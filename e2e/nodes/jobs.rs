@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodePhase, PlanPhase, names};
+use drainplan_model::api::{NodePhase, PlanPhase, names};
 use harness::{Check, PlanRun, Recorder, cordoned, node_of, terminating, uid};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use kube::{Api, ResourceExt as _};

@@ -30,12 +30,11 @@ use std::process::{Command, ExitCode, Stdio};
 use std::time::Instant;
 
 use anyhow::{Context as _, Result, ensure};
-use futures::future::LocalBoxFuture;
-use libtest_mimic::{Arguments, Conclusion, Trial};
-
 use cluster::Cluster;
 use databases::{bench, race};
+use futures::future::LocalBoxFuture;
 use kubeadm::{controllers, members, routine, small};
+use libtest_mimic::{Arguments, Conclusion, Trial};
 
 /// Clusters that run at the same time, unless --test-threads says otherwise. Each needs 1.5 GB of memory.
 const CLUSTERS: usize = 3;

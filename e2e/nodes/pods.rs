@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{Outlook, PlanPhase};
+use drainplan_model::api::{Outlook, PlanPhase};
 use harness::{Check, Recorder, is_ready, node_of};
 use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt as _;

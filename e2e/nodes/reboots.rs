@@ -1,7 +1,7 @@
 //! The two ways to reboot nodes that the manual offers, and the pods that stay on them. Only the reboot command is replaced.
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase, names, shell_word};
+use drainplan_model::api::{DrainPlanStatus, PlanPhase, names, shell_word};
 use harness::{
     Check, PlanRun, Recorder, boot_id, cordoned, in_repository, is_ready, node_of, owned_by, ready_pods,
 };

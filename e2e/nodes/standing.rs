@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use drainplan::api::{DrainPlanStatus, NeedState, PlanPhase, StallReason, condition};
+use drainplan_model::api::{DrainPlanStatus, NeedState, PlanPhase, StallReason, condition};
 use harness::nodes::{report_deadlock, times_cordoned};
 use harness::{Check, PlanRun, Record, Recorder, boot_id, describe_status, terminating};
 use k8s_openapi::api::core::v1::Node;

@@ -1,7 +1,7 @@
 //! Waits of the chart's plan that must not end in harm.
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, Reason};
+use drainplan_model::api::{DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, Reason};
 use harness::PlanRun;
 
 use super::cluster::{Cluster, TIMEOUT};

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodeReason, PlanPhase, StallReason, names};
+use drainplan_model::api::{DrainPlanStatus, NodeReason, PlanPhase, StallReason, names};
 use harness::{Check, PlanRun, is_ready, owned_by};
 use kube::ResourceExt as _;
 use serde_json::json;

@@ -5,9 +5,11 @@
 use std::fs;
 use std::time::Duration;
 
-use drainplan::api::DrainPlan;
-use drainplan::planner::Settings;
-use drainplan::simulate::{BudgetSetup, NodeSetup, ScenarioStep, Timing, TraceEvent, WorkloadSetup, World};
+use drainplan_model::api::DrainPlan;
+use drainplan_planner::planner::Settings;
+use drainplan_simulate::simulate::{
+    BudgetSetup, NodeSetup, ScenarioStep, Timing, TraceEvent, WorkloadSetup, World,
+};
 use gitops::{Script, condition, judge, kstatus};
 use harness::gitops;
 use jiff::{SignedDuration, Timestamp};
@@ -59,7 +61,7 @@ fn course(spec: &Value, budget: i32, more: &[(u64, ScenarioStep)]) -> Vec<Value>
 
 /// Returns the status that the server gives a new plan.
 fn new_status() -> Value {
-    let crd = serde_json::to_value(drainplan::api::crd()).unwrap();
+    let crd = serde_json::to_value(drainplan_model::api::crd()).unwrap();
     crd.pointer("/spec/versions/0/schema/openAPIV3Schema/properties/status/default").unwrap().clone()
 }
 
@@ -87,8 +89,8 @@ fn tools_read_every_state_correctly() {
     let closed = json!({"windows": [{"schedule": "0 0 1 1 *", "duration": "1h"}]});
     let suspended = json!({"suspend": true});
     let edit = |seconds, edit| vec![(seconds, ScenarioStep::EditPlan("p".to_owned(), edit))];
-    let resumed = edit(60, drainplan::simulate::PlanEdit::Suspend(false));
-    let named = edit(60, drainplan::simulate::PlanEdit::Names(vec!["a".to_owned()]));
+    let resumed = edit(60, drainplan_simulate::simulate::PlanEdit::Suspend(false));
+    let named = edit(60, drainplan_simulate::simulate::PlanEdit::Names(vec!["a".to_owned()]));
     let table = [
         ("it completes", json!({}), 1, vec![], vec!["InProgress", "Current"], vec!["Progressing", "Healthy"]),
         (
@@ -247,7 +249,7 @@ fn examples_use_existing_objects() {
     for key in ["current", "inProgress", "failed"] {
         assert!(check[key].as_str().unwrap().contains("status.observedGeneration"), "{key}");
     }
-    let timeout: drainplan::api::PlanDuration =
+    let timeout: drainplan_model::api::PlanDuration =
         read("flux/kustomization.yaml")["spec"]["timeout"].as_str().unwrap().parse().unwrap();
     assert!(Duration::try_from(timeout.value()).unwrap() > Duration::from_hours(1));
     assert_eq!(read("argocd/application.yaml")["kind"], "Application");
@@ -256,5 +258,5 @@ fn examples_use_existing_objects() {
 /// Flux takes back changes of managers whose name begins with `kubectl`.
 #[test]
 fn flux_keeps_a_stopped_plan_stopped() {
-    assert!(!drainplan::api::names::COMMAND_FIELD_MANAGER.starts_with("kubectl"));
+    assert!(!drainplan_model::api::names::COMMAND_FIELD_MANAGER.starts_with("kubectl"));
 }

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use drainplan::api::{NodePhase, Reason};
+use drainplan_model::api::{NodePhase, Reason};
 use harness::rows::{self, Explain, Row, Said};
 
 const STATES: &str = include_str!("../../docs/reference/states.md");
@@ -59,7 +59,7 @@ mod comparing {
             budgets: vec!["web".to_owned()],
             message: message.to_owned(),
             remedy: "wait for ‹7d4f8-x2k1p›".to_owned(),
-            kind: drainplan::api::RemedyKind::Wait,
+            kind: drainplan_model::api::RemedyKind::Wait,
             case: Some(1),
             unit: None,
             explain: Explain::Same,

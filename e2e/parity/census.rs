@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use drainplan::budget;
-use drainplan::cluster::{Amount, Cluster, Operator, Pdb, Pod, PodKey, PodPhase};
+use drainplan_explain::budget;
+use drainplan_model::cluster::{Amount, Cluster, Operator, Pdb, Pod, PodKey, PodPhase};
 
 use super::compare::Asked;
 use super::world::Owner;

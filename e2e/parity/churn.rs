@@ -3,9 +3,8 @@
 use std::sync::Arc;
 
 use anyhow::Result;
+use drainplan_model::cluster::Pod;
 use serde_json::{Value, json};
-
-use drainplan::cluster::Pod;
 
 use super::live::Live;
 use super::load::{BUDGETS, for_each};

@@ -3,11 +3,10 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Result, bail};
+use drainplan_explain::budget::{self, Cause, Numbers, Verdict};
+use drainplan_model::cluster::{Cluster, Pdb, Pod, PodKey};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use jiff::Timestamp;
-
-use drainplan::budget::{self, Cause, Numbers, Verdict};
-use drainplan::cluster::{Cluster, Pdb, Pod, PodKey};
 
 use super::live::{Live, PAUSE};
 use super::mutate;

@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
+use drainplan_model::cluster::{Cluster, Kind, ObjectEvent, ObjectKind, Watched, kinds};
 use futures::StreamExt as _;
 use kube::runtime::{WatchStreamExt as _, watcher};
 use kube::{Api, Client, Resource};
@@ -13,8 +14,6 @@ use serde::de::DeserializeOwned;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
-
-use drainplan::cluster::{Cluster, Kind, ObjectEvent, ObjectKind, Watched, kinds};
 
 /// Between two steps, the cluster rests when no event has arrived for this time.
 pub const PAUSE: Duration = Duration::from_millis(2500);

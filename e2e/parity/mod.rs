@@ -22,15 +22,14 @@ mod world;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use harness::Testbed;
-use serde_json::json;
-
 use census::Census;
 use compare::Mismatches;
-use drainplan::budget;
-use drainplan::cluster::Pdb;
 use drainplan::controller::scales;
+use drainplan_explain::budget;
+use drainplan_model::cluster::Pdb;
+use harness::Testbed;
 use live::{Live, PAUSE};
+use serde_json::json;
 use server::Server;
 use world::Space;
 

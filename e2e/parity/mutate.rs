@@ -1,7 +1,7 @@
 //! Deliberate errors in the model, which the comparison must find.
 
 #[cfg(feature = "planted")]
-use drainplan::cluster::planted::plant;
+use drainplan_model::cluster::planted::plant;
 
 /// Number of errors.
 pub const MUTATIONS: u8 = 12;

@@ -1,10 +1,10 @@
 //! Compares the server's responses without a controller manager.
 
 use anyhow::{Context as _, Result};
+use drainplan_explain::budget::MAX_DISRUPTED_PODS;
+use drainplan_model::cluster::PodKey;
+use drainplan_model::cluster::{Cluster, PodPhase};
 use serde_json::{Map, Value, json};
-
-use drainplan::budget::MAX_DISRUPTED_PODS;
-use drainplan::cluster::{Cluster, PodPhase};
 
 use super::compare::{self, Asked, Mismatches};
 use super::live::Live;
@@ -12,7 +12,6 @@ use super::load::BUDGETS;
 use super::objects;
 use super::server::{Server, path};
 use super::world::{Amount, Budget, Space};
-use drainplan::cluster::PodKey;
 
 /// A change of a namespace's budgets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -45,7 +44,7 @@ pub async fn outage(
         disturb(server, live, space, *deed).await?;
         chosen.push(space.name.as_str());
     }
-    let of_chosen = |pod: &drainplan::cluster::Pod| chosen.contains(&&*pod.namespace);
+    let of_chosen = |pod: &drainplan_model::cluster::Pod| chosen.contains(&&*pod.namespace);
     compare::evictions(server, live, of_chosen, mismatches).await
 }
 

@@ -1,12 +1,11 @@
 //! Plain requests to the real server, and evictions with their responses.
 
 use anyhow::{Context as _, Result};
+use drainplan_explain::budget::Cause;
 use http::Request;
 use kube::core::Status;
 use kube::{Client, Error};
 use serde_json::{Value, json};
-
-use drainplan::budget::Cause;
 
 /// A client that sends requests by path.
 #[derive(Clone)]

@@ -13,17 +13,16 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
 
 use anyhow::{Result, anyhow, ensure};
+use arguments::CommandLine;
+use durations::Durations;
 use futures::FutureExt as _;
 use harness::schedule::Need;
 use harness::unless_interrupted;
 use libtest_mimic::Trial;
-use tokio::sync::{oneshot, watch};
-
-use arguments::CommandLine;
-use durations::Durations;
 use pool::Pool;
 pub use pool::Seat;
 pub use test::Test;
+use tokio::sync::{oneshot, watch};
 
 /// Runs the tests that the command line selects.
 pub fn run(mut tests: Vec<Test>) -> Result<ExitCode> {

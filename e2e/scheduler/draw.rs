@@ -1,6 +1,6 @@
 //! Random nodes and pods, with everything that the model of the scheduler claims to know.
 
-use drainplan::reconciler::Random;
+use drainplan_planner::reconciler::Random;
 use serde_json::{Value, json};
 
 /// The namespaces, with the value of their label `team`.

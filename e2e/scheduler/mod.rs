@@ -10,17 +10,17 @@ mod stage;
 use std::collections::BTreeMap;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::cluster::{Cluster, PodKey};
-use drainplan::reconciler::Random;
-use drainplan::scheduler::{Fit, Load, Misfit, Moves, Scene};
+use drainplan_explain::scheduler::{Fit, Load, Misfit, Moves, Scene};
+use drainplan_model::cluster::{Cluster, PodKey};
+use drainplan_planner::reconciler::Random;
+use draw::Draw;
 use harness::node_of;
 use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt as _;
 use serde_json::json;
+use stage::{Outcome, Stage};
 
 use crate::parity::number;
-use draw::Draw;
-use stage::{Outcome, Stage};
 
 const PODS_PER_ROUND: usize = 50;
 /// Each outcome and each reason must be seen so often in 1,000 pods. Otherwise the comparison shows too little.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
-use drainplan::cluster::{Cluster, Files};
+use drainplan_model::cluster::{Cluster, Files};
 use harness::{Check, Recorder, Testbed, node_of, nodes};
 use k8s_openapi::api::core::v1::{Node, PersistentVolumeClaim, Pod};
 use kube::api::{DeleteParams, ListParams, Patch, PatchParams, PostParams};

@@ -5,8 +5,8 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NodeReason, PlanPhase, Reason, WaitingPod, condition};
-use drainplan::explain::NOT_FORESEEN;
+use drainplan_explain::explain::NOT_FORESEEN;
+use drainplan_model::api::{DrainPlanStatus, NodeReason, PlanPhase, Reason, WaitingPod, condition};
 use harness::{Check, PlanRun, describe_status, program};
 use serde_json::{Map, Value, json};
 

@@ -1,7 +1,7 @@
 //! Empties a control plane for the next situation.
 
 use anyhow::ensure;
-use drainplan::api::DrainPlan;
+use drainplan_model::api::DrainPlan;
 use harness::in_effect;
 use kube::api::{DeleteParams, ListParams};
 use kube::{Api, ResourceExt as _};

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::Context as _;
-use drainplan::api::{DrainPlanStatus, PlanPhase};
+use drainplan_model::api::{DrainPlanStatus, PlanPhase};
 use harness::{Check, PlanRun, Recorder, Request, TIMEOUT, cordoned, describe_status, uid};
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::{Node, Pod};

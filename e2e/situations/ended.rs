@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 
-use drainplan::api::{NodePhase, PlanPhase};
+use drainplan_model::api::{NodePhase, PlanPhase};
 
 use super::expect::{End, Mention, NodeEnd};
 use super::mention::said as mentions;

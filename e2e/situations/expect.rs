@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use anyhow::{Context as _, ensure};
-use drainplan::api::{NodePhase, PlanPhase};
+use drainplan_model::api::{NodePhase, PlanPhase};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 

@@ -1,7 +1,7 @@
 //! Proves that the comparisons can fail: changes every expectation in turn. Each changed one must differ from the same
 //! output.
 
-use drainplan::api::{NodePhase, PlanPhase};
+use drainplan_model::api::{NodePhase, PlanPhase};
 
 use super::expect::{BudgetExpectation, End, Mention, NodeEnd, PodExpectation, Wanted};
 

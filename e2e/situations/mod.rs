@@ -24,13 +24,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, bail, ensure};
+use expect::Expected;
 use harness::in_repository;
 use harness::schedule::Need;
-
-use crate::runner::{Seat, Test};
-use expect::Expected;
 use plane::Plane;
 use play::{Part, Situation};
+
+use crate::runner::{Seat, Test};
 
 /// In so many random clusters the answers before a plan are compared with its end.
 const RANDOM_CLUSTERS: u64 = 30;

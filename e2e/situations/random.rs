@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use drainplan::reconciler::Random;
+use drainplan_planner::reconciler::Random;
 use kube::api::DynamicObject;
 use serde_json::{Value, json};
 

@@ -6,6 +6,6 @@ use std::ops::ControlFlow;
 fn main() -> std::io::Result<()> {
     let mut request = String::new();
     std::io::stdin().read_to_string(&mut request)?;
-    let answer = drainplan::lab::answer(&request, None, &|| ControlFlow::Continue(()));
+    let answer = drainplan_simulate::lab::answer(&request, None, &|| ControlFlow::Continue(()));
     std::io::stdout().write_all(answer.as_bytes())
 }

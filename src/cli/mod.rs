@@ -31,7 +31,7 @@ pub fn commands() -> clap::Command {
 ///
 /// # Errors
 /// Says how to write one.
-pub fn selector(text: &str) -> Result<crate::cluster::Selector, String> {
+pub fn selector(text: &str) -> Result<drainplan_model::cluster::Selector, String> {
     text.parse().map(|labels: args::label_selector::PodLabels| (&labels).into())
 }
 
@@ -49,7 +49,7 @@ pub fn main() -> ExitCode {
     match run(&cli.global, &cli.command) {
         Ok(outcome) => output::print(&outcome),
         Err(error) => {
-            eprintln!("error: {}", crate::api::visible_line(&request_errors::sentence(&error)));
+            eprintln!("error: {}", drainplan_model::api::visible_line(&request_errors::sentence(&error)));
             ExitCode::from(1)
         }
     }
@@ -57,7 +57,7 @@ pub fn main() -> ExitCode {
 
 fn run(global: &Global, command: &Command) -> anyhow::Result<Outcome> {
     match command {
-        Command::Crd => Ok(Outcome::success(serde_saphyr::to_string(&crate::api::crd())?)),
+        Command::Crd => Ok(Outcome::success(serde_saphyr::to_string(&drainplan_model::api::crd())?)),
         Command::Windows(arguments) => wait_for(windows::run(global, arguments)),
         Command::Drain(arguments) => wait_for(drain::run(global, arguments)),
         Command::Unblock(arguments) => wait_for(unblock::run(global, arguments)),

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
+use drainplan_model::api::DrainPlan;
 use k8s_openapi::api::rbac::v1::ClusterRole;
 use kube::api::{ApiResource, DynamicObject, Patch, PatchParams};
 use kube::{Api, Client, Resource as _, ResourceExt as _};
 
 use super::transport::connection::{Access, Pings};
-use crate::api::DrainPlan;
 
 const USER_AGENT: &str = concat!("drainplan-chart/", env!("CARGO_PKG_VERSION"));
 /// Helm itself also applies a plan that is an object of its release. With another name, the two would conflict.

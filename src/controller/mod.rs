@@ -1,4 +1,4 @@
-//! Connects the [`Reconciler`](crate::reconciler::Reconciler) to an API server.
+//! Connects the [`Reconciler`](drainplan_planner::reconciler::Reconciler) to an API server.
 //!
 //! Three programs have a folder each: `operator`, [`command`] and [`reboot_agent`]. They are built from `runtime` (the main
 //! loop), `hooks` (checks and Jobs), `transport` (the API server) and `process` (log, metrics, health and shutdown).

@@ -1,6 +1,6 @@
 //! What drainplan knows: the custom resource in [`api`], and the objects of a cluster in [`cluster`].
 //!
-//! This crate is a part of `drainplan`, which exports its modules. Other programs use `drainplan::api`.
+//! This crate is an inner part of `drainplan`. Other programs use `drainplan::api`.
 
 pub mod api;
 pub mod cluster;

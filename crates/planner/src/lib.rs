@@ -1,11 +1,8 @@
 //! What to do now: [`planner`] decides, [`reconciler`] says when to decide and which requests may go out, and [`other_drains`]
 //! explains the drains of other programs.
 //!
-//! This crate is a part of `drainplan`, which exports its modules.
+//! This crate is an inner part of `drainplan`.
 
 pub mod other_drains;
 pub mod planner;
 pub mod reconciler;
-
-use drainplan_explain::{budget, explain, memory, scheduler};
-use drainplan_model::{api, cluster};

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::{Installation, PlanRun, Testbed};
 use jiff::Timestamp;
 use serde_json::{Value, json};

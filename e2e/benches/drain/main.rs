@@ -16,12 +16,11 @@ use std::process::{Command, ExitCode};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
+use contender::{ALL, Contender};
 use harness::{Audit, Recorder, Testbed, unless_interrupted};
 use jiff::Timestamp;
-use k8s_openapi::api::core::v1::Pod;
-
-use contender::{ALL, Contender};
 use journal::Journal;
+use k8s_openapi::api::core::v1::Pod;
 use measure::{Measured, measure};
 use report::Rounds;
 use workload::Workload;

@@ -1,6 +1,6 @@
 //! Draws the services of a fleet, and computes the time that its reboot needs at least.
 
-use drainplan::reconciler::Random;
+use drainplan_planner::reconciler::Random;
 
 /// The seconds in which a pod stops, and in which a node reboots.
 pub const STOP: u32 = 10;

@@ -3,7 +3,7 @@
 #![allow(clippy::indexing_slicing, reason = "the objects are written here")]
 
 use anyhow::Result;
-use drainplan::reconciler::Random;
+use drainplan_planner::reconciler::Random;
 use serde_json::{Value, json};
 
 use crate::fleet::{Fleet, Service};

@@ -14,9 +14,8 @@ use std::num::NonZero;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, Result, bail};
-use harness::unless_interrupted;
-
 use fleet::SHAPES;
+use harness::unless_interrupted;
 
 /// The order `Fastest` was tuned on the seeds before this one.
 const FIRST_SEED: u64 = 11;

@@ -1,6 +1,6 @@
 //! The objects of a fleet, as an API server would list them.
 
-use drainplan::reconciler::Random;
+use drainplan_planner::reconciler::Random;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, bail};
-use drainplan::api::{PlanPhase, names};
+use drainplan_model::api::{PlanPhase, names};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use harness::{Check, Installation, PlanRun, Recorder, Template, TestNamespace, is_ready, nodes, uid};
 use k8s_openapi::api::core::v1::{Node, Pod};

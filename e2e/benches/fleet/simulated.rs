@@ -5,10 +5,10 @@ use std::time::{Duration, Instant};
 use std::{panic, thread};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::cluster::{Cluster, Files};
-use drainplan::forecast::{self, Assumptions, Question};
-use drainplan::planner::Settings;
-use drainplan::simulate::TraceEvent;
+use drainplan_model::cluster::{Cluster, Files};
+use drainplan_planner::planner::Settings;
+use drainplan_simulate::forecast::{self, Assumptions, Question};
+use drainplan_simulate::simulate::TraceEvent;
 use serde_json::json;
 
 use super::fleet::{Fleet, PERCENTS, REBOOT, STOP, Shape};

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::Result;
-use drainplan::forecast::upgrade::Provider;
+use drainplan_simulate::forecast::upgrade::Provider;
 use harness::mixed::Mixed;
 use serde_json::Value;
 

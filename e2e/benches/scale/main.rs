@@ -19,7 +19,7 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan_model::api::PlanPhase;
 use harness::large::{load, objects};
 use harness::{Installation, PlanRun, Testbed, unless_interrupted};
 use http::Request;
@@ -27,12 +27,11 @@ use http_body_util::BodyExt as _;
 use jiff::Timestamp;
 use kube::Client;
 use kube::client::Body;
-use serde_json::json;
-
 use kubelets::Startup;
 use load::Etcd;
 use objects::{REPLICAS, node_name};
 use process::Usage;
+use serde_json::json;
 use size::Size;
 use times::{MAX_START, UPDATING};
 

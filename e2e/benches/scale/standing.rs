@@ -3,7 +3,7 @@
 use std::time::Instant;
 
 use anyhow::Result;
-use drainplan::api::names;
+use drainplan_model::api::names;
 use harness::large::objects::node_name;
 use harness::nodes::DEADLOCK;
 use harness::{Installation, PlanRun};

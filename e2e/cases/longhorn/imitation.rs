@@ -1,11 +1,11 @@
-//! An imitated Longhorn on a control plane. `drainplan::simulate::Longhorn` has its rules, and this file keeps its pods and PDBs.
+//! An imitated Longhorn on a control plane. `drainplan_simulate::simulate::Longhorn` has its rules, and this file keeps its pods and PDBs.
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::time::Duration;
 
 use anyhow::Result;
-use drainplan::simulate::{Longhorn, StorageNode};
+use drainplan_simulate::simulate::{Longhorn, StorageNode};
 use harness::{CaseEnv, Custom, Template, cordoned, is_ready, node_of, terminating};
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::{Node, Pod};

@@ -3,9 +3,10 @@
 mod imitation;
 
 use anyhow::{Result, ensure};
-use drainplan::api::{NodePhase, PlanPhase};
-use drainplan::simulate::{DrainPolicy, Longhorn};
+use drainplan_model::api::{NodePhase, PlanPhase};
+use drainplan_simulate::simulate::{DrainPolicy, Longhorn};
 use harness::{CaseEnv, Template};
+use imitation::Imitation;
 use jiff::SignedDuration;
 use serde_json::json;
 
@@ -14,7 +15,6 @@ use super::new_plans::answers;
 use super::operators::claim;
 use super::paste::paste;
 use super::support::{TIMEOUT, over};
-use imitation::Imitation;
 
 const COPY: SignedDuration = SignedDuration::from_secs(3);
 

@@ -1,5 +1,6 @@
 //! The flags of `kubectl drain`, on nodes with a pod of each kind.
 
+use With::{Cordon, Endless, Held, Nothing, Returning, Stuck, TwoBudgets};
 use anyhow::Result;
 use futures::FutureExt as _;
 use harness::{CaseEnv, Template, is_ready, node_of, terminating};
@@ -10,7 +11,6 @@ use serde_json::json;
 use super::twin::Ends::{self, Fails, FailsUntouched, Succeeds};
 use super::twin::{Twin, all, compare};
 use crate::cases::fleet::label;
-use With::{Cordon, Endless, Held, Nothing, Returning, Stuck, TwoBudgets};
 
 /// What else is the case on the nodes of a row.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -5,9 +5,10 @@ mod kubeconfigs;
 pub(super) mod servers;
 mod twin;
 
-use super::case::{Case, own};
 use flags::drains_as_kubectl_drain_does;
 use kubeconfigs::connects_as_kubectl_does;
+
+use super::case::{Case, own};
 
 pub fn cases() -> Vec<Case> {
     vec![own!(180, drains_as_kubectl_drain_does), own!(320, connects_as_kubectl_does)]

@@ -11,20 +11,20 @@ use std::collections::BTreeSet;
 use std::time::Instant;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, WarningReason, condition};
+use drainplan_model::api::{DrainPlanStatus, WarningReason, condition};
 use harness::{Check, PlanRun, describe_status};
 use k8s_openapi::api::core::v1::Event;
 use kube::Api;
 use kube::api::ListParams;
+use postgres::{Database, Role, ensure_operator_stayed};
 use serde_json::Value;
+use violations::Violations;
+use weekly::WeeklyPlan;
+use writer::Writes;
 
 use crate::cluster::{Cluster, NODES, STATE, TIMEOUT};
 use crate::reboots::ensure_reboots;
 use crate::volumes::Volumes;
-use postgres::{Database, Role, ensure_operator_stayed};
-use violations::Violations;
-use weekly::WeeklyPlan;
-use writer::Writes;
 
 const READY_CHECK: &str = "manifests/checks/cloudnative-pg.yaml";
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, NeedState, PlanPhase, names};
+use drainplan_model::api::{DrainPlanStatus, NeedState, PlanPhase, names};
 use harness::{Check, PlanRun, describe_status, in_repository};
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::api::core::v1::Node;

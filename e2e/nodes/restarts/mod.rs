@@ -7,7 +7,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase};
+use drainplan_model::api::{DrainPlanStatus, PlanPhase};
 use harness::{Check, Record, ensure_always_ready, node_of};
 use k8s_openapi::api::core::v1::Pod;
 use serde_json::json;

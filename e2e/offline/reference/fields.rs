@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::markdown;
 
 fn schema_of(part: &str) -> Value {
-    json!(drainplan::api::crd())["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"][part]
+    json!(drainplan_model::api::crd())["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"][part]
         .clone()
 }
 

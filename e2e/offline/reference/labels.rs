@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use drainplan::api::names::PREFIX;
+use drainplan_model::api::names::PREFIX;
 
 use super::markdown;
 

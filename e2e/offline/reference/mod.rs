@@ -14,7 +14,7 @@ mod values;
 
 use std::fs;
 
-use drainplan::api::{
+use drainplan_model::api::{
     EventReason, Finding, NodeReason, NodeStage, ProblemReason, StallReason, WarningReason,
 };
 use harness::in_repository;

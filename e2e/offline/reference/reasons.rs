@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use drainplan::api::Reason;
+use drainplan_model::api::Reason;
 use harness::rows::{self, EXAMPLE, Row};
 
 use super::markdown;

@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
+use drainplan_model::api::shell_word;
+use drainplan_model::cluster::go_duration;
 
 use super::go_flags::{Switch as _, given};
-use crate::api::shell_word;
-use crate::cluster::go_duration;
 use crate::controller::transport::connection::{Access, Overrides};
 
 /// kubectl's global flags. `-h` shows the usual ones, and `--help` all that have an effect.

@@ -1,11 +1,11 @@
 //! The flags of `drain`. Names, defaults and meaning are those of `kubectl drain`.
 
 use clap::{Args, ValueEnum};
+use drainplan_model::api::IntOrPercent;
 
 use super::go_flags::Switch as _;
 use super::label_selector::PodLabels;
 use super::timeout::Timeout;
-use crate::api::IntOrPercent;
 
 /// Arguments of `drain`.
 #[derive(Debug, Args)]

@@ -4,13 +4,13 @@ use std::path::PathBuf;
 
 use anyhow::ensure;
 use clap::{Arg, Args, ValueEnum};
+use drainplan_model::api::{DrainPlanSpec, IntOrPercent};
+use drainplan_simulate::forecast::upgrade::{Changes, Choice, Provider, chosen};
 use serde::Deserialize as _;
 use serde_json::json;
 
 use super::drain::node_limit;
 use super::plan_flags::{SpecFlags, existing_plan};
-use crate::api::{DrainPlanSpec, IntOrPercent};
-use crate::forecast::upgrade::{Changes, Choice, Provider, chosen};
 
 const UPGRADE: &str = "The upgrade by a provider";
 const BOTH: &str = "An upgrade or a DrainPlan";
@@ -104,7 +104,8 @@ impl std::str::FromStr for Estimate {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let written = text.parse::<crate::api::PlanDuration>().map_err(|problem| problem.to_string())?;
+        let written =
+            text.parse::<drainplan_model::api::PlanDuration>().map_err(|problem| problem.to_string())?;
         std::time::Duration::try_from(written.value()).map(Self).map_err(|problem| problem.to_string())
     }
 }

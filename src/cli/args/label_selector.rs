@@ -2,8 +2,8 @@
 
 use std::str::FromStr;
 
-use crate::api::{PodRequirement, PodSelector, RequirementOperator};
-use crate::cluster::{Labels, Operator, Requirement, Selector, Text};
+use drainplan_model::api::{PodRequirement, PodSelector, RequirementOperator};
+use drainplan_model::cluster::{Labels, Operator, Requirement, Selector, Text};
 
 /// Labels that pods must have.
 #[derive(Debug, Clone, PartialEq)]

@@ -16,12 +16,11 @@ use std::path::PathBuf;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
-use jiff::{SignedDuration, Span, SpanRelativeTo};
-
 use connection::Connection;
 use drain::Drain;
 pub use forecast::Forecast;
 use go_flags::with_dashes;
+use jiff::{SignedDuration, Span, SpanRelativeTo};
 use label_selector::PodLabels;
 use plan_flags::{Create, Reboot, Retry, existing_plan};
 
@@ -404,7 +403,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         _ => None,
     };
     if let Some(problem) = wrong_spec {
-        let problem = format!("{}\n", crate::api::visible_line(&problem.to_string()));
+        let problem = format!("{}\n", drainplan_model::api::visible_line(&problem.to_string()));
         return Err(clap::Error::raw(ErrorKind::ValueValidation, problem));
     }
     let problem = match &cli.command {

@@ -4,12 +4,14 @@ use std::str::FromStr;
 
 use anyhow::{Context as _, ensure};
 use clap::{Args, ValueEnum};
+use drainplan_model::api::{
+    DrainPlanSpec, IntOrPercent, PlanDuration, PodRule, RequirementOperator, names, syntax,
+};
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
 use super::drain::DryRun;
 use super::label_selector::PodLabels;
-use crate::api::{DrainPlanSpec, IntOrPercent, PlanDuration, PodRule, RequirementOperator, names, syntax};
 
 /// Arguments of `create`.
 #[derive(Debug, Args)]
@@ -63,7 +65,7 @@ pub struct Reboot {
 }
 
 fn reason(text: &str) -> Result<String, String> {
-    let most = crate::planner::Requester::MAX_TEXT;
+    let most = drainplan_planner::planner::Requester::MAX_TEXT;
     let is_usable = !text.trim().is_empty() && text.len() <= most;
     is_usable.then(|| text.to_owned()).ok_or_else(|| format!("write a text of at most {most} bytes"))
 }
@@ -83,7 +85,7 @@ impl Reboot {
     /// Returns the spec of one run with the settings of a plan. The flags change these settings.
     pub fn to_spec_like(&self, mut spec: Value) -> anyhow::Result<Value> {
         let model = DrainPlanSpec::deserialize(&spec)?;
-        let is_reboot = model.wait_for() == crate::api::WaitFor::Reboot;
+        let is_reboot = model.wait_for() == drainplan_model::api::WaitFor::Reboot;
         ensure!(is_reboot, "that plan reboots no nodes: it lacks afterDrain.waitFor: Reboot");
         json_patch::merge(&mut spec, &one_run());
         json_patch::merge(&mut spec, &at_any_time());
@@ -350,7 +352,7 @@ impl SpecFlags {
             "to check a reboot without doing it, write --dry-run instead of --preflight"
         );
         ensure!(
-            spec.wait_for() == crate::api::WaitFor::Reboot
+            spec.wait_for() == drainplan_model::api::WaitFor::Reboot
                 && spec.target_version().is_none()
                 && !spec.repeats(),
             "reboot reboots nodes once; for any other plan, write kubectl drainplan create"
@@ -436,7 +438,7 @@ impl SpecFlags {
             "--selector is empty, and would select every node of the cluster"
         );
         // People write `pool=workers` as matchLabels.
-        let mut short = crate::api::PodSelector::default();
+        let mut short = drainplan_model::api::PodSelector::default();
         for requirement in &selector.match_expressions {
             match requirement.values.as_slice() {
                 [value]

@@ -3,8 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::api::PlanDuration;
-use crate::cluster::go_duration;
+use drainplan_model::api::PlanDuration;
+use drainplan_model::cluster::go_duration;
 
 /// How long to try for each node; `None` is for ever.
 #[derive(Debug, Clone, PartialEq, Eq)]

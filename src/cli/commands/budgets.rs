@@ -1,16 +1,16 @@
 //! `kubectl drainplan budgets`.
 
+use drainplan_explain::budget::Numbers;
+use drainplan_explain::explain::{BudgetProblem, Clock, Explainer};
+use drainplan_model::api::Finding;
+use drainplan_model::cluster::{Cluster, Pdb, Text};
 use jiff::Timestamp;
 use serde::Serialize;
 
-use crate::api::Finding;
-use crate::budget::Numbers;
 use crate::cli::args::{Global, Scope};
 use crate::cli::read::source::Source;
 use crate::cli::terminal::output::{Exit, Outcome};
 use crate::cli::terminal::table::{self, Table};
-use crate::cluster::{Cluster, Pdb, Text};
-use crate::explain::{BudgetProblem, Clock, Explainer};
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]

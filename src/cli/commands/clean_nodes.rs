@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context as _, bail, ensure};
+use drainplan_model::api::names;
+use drainplan_model::api::words::{count, list};
 use k8s_openapi::api::core::v1::{Node, Pod, Taint};
 use kube::api::{ListParams, Patch, PatchParams};
 use kube::{Api, ResourceExt as _};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::api::names;
-use crate::api::words::{count, list};
 use crate::cli::args::{CleanNodes, Global};
 use crate::cli::read::live::{Live, USER_AGENT};
 use crate::cli::read::request_errors;

@@ -8,13 +8,13 @@ use std::path::Path;
 use anyhow::Context as _;
 use clap::{Arg, CommandFactory as _};
 use clap_complete::Shell;
+use drainplan_model::api::{DrainPlan, visible_line};
 use k8s_openapi::api::core::v1::{Namespace, Node};
 use kube::api::{ListParams, ObjectMeta};
 use kube::config::Kubeconfig;
 use kube::{Api, Resource};
 use serde::de::DeserializeOwned;
 
-use crate::api::{DrainPlan, visible_line};
 use crate::cli::args::Cli;
 use crate::cli::args::connection::Connection;
 use crate::cli::read::live::Live;

@@ -1,10 +1,10 @@
 //! `kubectl drainplan create`.
 
+use drainplan_model::api::{DrainPlan, WaitFor};
 use k8s_openapi::api::core::v1::Node;
 use kube::api::ListParams;
 use kube::{Api, ResourceExt as _};
 
-use crate::api::{DrainPlan, WaitFor};
 use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
 use crate::cli::args::plan_flags::Create;

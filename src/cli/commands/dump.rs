@@ -6,6 +6,8 @@ use std::io::{BufWriter, IsTerminal as _, Write};
 
 use anyhow::Context as _;
 use drainplan_explain::budget::only_scale_tells;
+use drainplan_model::api::visible_json;
+use drainplan_model::cluster::{Cluster, ObjectEvent, ObjectKind, WireObject};
 use drainplan_model::cluster::{Dump, DumpedKind, Need};
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::{Lease, LeaseSpec};
@@ -14,7 +16,6 @@ use kube::Api;
 use kube::core::ObjectMeta;
 use serde_json::{Value, json};
 
-use crate::api::visible_json;
 use crate::cli::args::Global;
 use crate::cli::read::live::Live;
 use crate::cli::read::object_fields::text;
@@ -22,7 +23,6 @@ use crate::cli::read::pages::Pages;
 use crate::cli::read::{controller_lease, request_errors};
 use crate::cli::terminal::output::{Outcome, warn};
 use crate::cli::terminal::screen::Spinner;
-use crate::cluster::{Cluster, ObjectEvent, ObjectKind, WireObject};
 use crate::controller::VERSION;
 use crate::controller::transport::connection::url_path::segment;
 

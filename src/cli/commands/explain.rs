@@ -4,10 +4,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use anyhow::Context as _;
-
-use crate::api::{
+use drainplan_explain::explain::{Explainer, Judgement, PodLoss, Wait};
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::{
     DrainPlan, DrainPlanStatus, Loss, Outlook, PodPolicy, Problem, Reason, Unbudgeted, compose,
 };
+use drainplan_model::cluster::{BudgetKey, Claim, Cluster, DrainSign, Node, Pod, PodKey};
+use drainplan_planner::planner::{Settings, selects};
+
 use crate::cli::args::{Explain, Format, Global, Scope, Which};
 use crate::cli::read::plans::{self, Known};
 use crate::cli::read::source::{Source, whole_name};
@@ -18,10 +22,6 @@ use crate::cli::show::{explain_causes, explain_table, headline};
 use crate::cli::steps::try_evictions;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
-use crate::cluster::{BudgetKey, Claim, Cluster, DrainSign, Node, Pod, PodKey};
-use crate::explain::{Explainer, Judgement, PodLoss, Wait};
-use crate::memory::Memory;
-use crate::planner::{Settings, selects};
 
 pub async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;

@@ -16,6 +16,7 @@ use axum::http::{HeaderMap, HeaderName, StatusCode};
 use axum::middleware::{Next, from_fn};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::{get, post};
+use drainplan_simulate::lab::{Loaded, answer};
 use tokio::net::TcpListener;
 use tokio::runtime::Handle;
 
@@ -23,13 +24,12 @@ use crate::cli::args::{self, Global};
 use crate::cli::read::request_errors::sentence;
 use crate::cli::read::source::{self, Source};
 use crate::cli::terminal::output::{Outcome, warn};
-use crate::lab::{Loaded, answer};
 
 /// The files of the page, with their types.
 const FILES: &[(&str, &str, &str)] = &[
     ("icon.svg", "image/svg+xml", include_str!("../../../site/icon.svg")),
     ("style.css", "text/css", include_str!("../../../site/style.css")),
-    ("forecast.css", "text/css", crate::forecast::STYLE),
+    ("forecast.css", "text/css", drainplan_simulate::forecast::STYLE),
     ("lab/lab.css", "text/css", include_str!("../../../site/lab/lab.css")),
     ("lab/lab.js", "text/javascript", include_str!("../../../site/lab/lab.js")),
     ("lab/cluster.js", "text/javascript", include_str!("../../../site/lab/cluster.js")),

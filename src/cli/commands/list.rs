@@ -1,11 +1,11 @@
 //! `kubectl drainplan list`.
 
+use drainplan_model::api::words::span;
+use drainplan_model::api::{DrainPlan, Wording};
 use kube::Api;
 use kube::api::ListParams;
 use serde::Serialize;
 
-use crate::api::words::span;
-use crate::api::{DrainPlan, Wording};
 use crate::cli::args::Global;
 use crate::cli::read::controller_lease;
 use crate::cli::read::live::Live;

@@ -1,11 +1,13 @@
 //! `kubectl drainplan nodes`: which nodes are patched, and why the others are not.
 
 use anyhow::{bail, ensure};
+use drainplan_model::api::words::{count, list, plural, span};
+use drainplan_model::api::{Command, DrainPlan, Problem, Remedy, compose, names};
+use drainplan_model::cluster::Cluster;
+use drainplan_planner::planner::{Audit, NodeBlocker, NodeReport};
 use jiff::Timestamp;
 use serde::Serialize;
 
-use crate::api::words::{count, list, plural, span};
-use crate::api::{Command, DrainPlan, Problem, Remedy, compose, names};
 use crate::cli::args::{Format, Global, Nodes};
 use crate::cli::read::controller_lease;
 use crate::cli::read::plans::{Known, hint_for_name};
@@ -15,8 +17,6 @@ use crate::cli::show::{headline, plan_problems};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, warn};
 use crate::cli::terminal::table::{Table, paragraph};
-use crate::cluster::Cluster;
-use crate::planner::{Audit, NodeBlocker, NodeReport};
 
 /// How many different blockers the text explains.
 const MAX_BLOCKERS: usize = 10;
@@ -255,7 +255,7 @@ fn about_plans(nodes: &[NodeReport], plans: &[DrainPlan], now: Timestamp) -> Vec
     let is_awaited = |plan: &&DrainPlan| nodes.iter().any(|node| node.next_plan == plan.metadata.name);
     let mut problems = Vec::new();
     for plan in plans.iter().filter(is_awaited) {
-        let all = plan.status.iter().flat_map(crate::api::migration::problems);
+        let all = plan.status.iter().flat_map(drainplan_model::api::migration::problems);
         problems.extend(all.filter(|it| it.foreseen && it.is_error() && !it.message.is_empty()));
         problems.extend(plan_problems::exclusion(plan, now));
     }

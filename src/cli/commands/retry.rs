@@ -3,17 +3,19 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, bail, ensure};
+use drainplan_model::api::names::{IF_REQUIRED, LEFT_CORDONED, MAINTENANCE, REPLACEMENT_REQUIRED};
+use drainplan_model::api::{
+    DrainPlan, DrainPlanSpec, DrainPlanStatus, NeedState, NodePhase, PlanPhase, StopEnd, StoppingNode,
+    WaitFor, shell_word,
+};
+use drainplan_planner::planner::Calendar;
+use drainplan_planner::planner::NodeRecord;
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Node;
 use kube::Api;
 use kube::api::{ListParams, ObjectMeta, PartialObjectMeta};
 use serde_json::{Value, json};
 
-use crate::api::names::{IF_REQUIRED, LEFT_CORDONED, MAINTENANCE, REPLACEMENT_REQUIRED};
-use crate::api::{
-    DrainPlan, DrainPlanSpec, DrainPlanStatus, NeedState, NodePhase, PlanPhase, StopEnd, StoppingNode,
-    WaitFor, shell_word,
-};
 use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
 use crate::cli::args::plan_flags::{Retry, at_any_time, fit_rule_for_jobs, one_run};
@@ -24,8 +26,6 @@ use crate::cli::steps::new_plan;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, confirm, say, warn};
 use crate::controller::transport::connection::url_path::segment;
-use crate::planner::Calendar;
-use crate::planner::NodeRecord;
 
 pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> {
     let name = &arguments.plan;
@@ -344,6 +344,6 @@ mod tests {
             [("k", None), ("k-retry", None), ("k-retry-9", None), ("k-retrying", None), ("k", Some(3))];
         let expected = ["k-retry", "k-retry-2", "k-retry-10", "k-retrying-retry", "k-run-3-retry"];
         assert_eq!(names.map(|(name, run)| next_name(name, run)), expected);
-        assert!(crate::api::syntax::is_subdomain(&next_name(&"a.".repeat(127)[..253], None)));
+        assert!(drainplan_model::api::syntax::is_subdomain(&next_name(&"a.".repeat(127)[..253], None)));
     }
 }

@@ -1,9 +1,9 @@
 //! `kubectl drainplan suspend`.
 
+use drainplan_model::api::names::STATE;
+use drainplan_model::api::{DrainPlan, NodePhase, NodeStatus, Wording, words};
 use drainplan_model::cluster::GitManager;
 
-use crate::api::names::STATE;
-use crate::api::{DrainPlan, NodePhase, NodeStatus, Wording, words};
 use crate::cli::args::Global;
 use crate::cli::steps::change_plan;
 use crate::cli::terminal::layout::Layout;

@@ -1,9 +1,9 @@
 //! `kubectl drainplan version`.
 
+use drainplan_model::api::visible_line;
 use jiff::Timestamp;
 use serde::Serialize;
 
-use crate::api::visible_line;
 use crate::cli::args::Global;
 use crate::cli::read::live::Live;
 use crate::cli::read::{controller_lease, request_errors};

@@ -1,11 +1,13 @@
 //! `kubectl drainplan windows`: when the windows of a plan open and close.
 
+use drainplan_model::api::{DrainPlan, Window, visible_line};
+use drainplan_model::cluster::only_plan;
+use drainplan_planner::planner::{Calendar, Open};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use kube::ResourceExt as _;
 use serde::Serialize;
 
-use crate::api::{DrainPlan, Window, visible_line};
 use crate::cli::args::{Global, Windows};
 use crate::cli::read::live::Live;
 use crate::cli::read::plans;
@@ -13,8 +15,6 @@ use crate::cli::read::source;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
 use crate::cli::terminal::table::Table;
-use crate::cluster::only_plan;
-use crate::planner::{Calendar, Open};
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]

@@ -4,14 +4,13 @@ use std::cell::Cell;
 use std::path::Path;
 
 use anyhow::{Context as _, anyhow, ensure};
+use drainplan_model::api::{Finding, ImpactKind, Reason};
+use drainplan_model::cluster::{read_text, yaml_documents};
+use drainplan_simulate::forecast::upgrade::ObjectName;
 use jiff::Zoned;
 use jiff::civil::Date;
 use serde::Deserialize;
 use serde_json::Value;
-
-use crate::api::{Finding, ImpactKind, Reason};
-use crate::cluster::{read_text, yaml_documents};
-use crate::forecast::upgrade::ObjectName;
 
 const FORM: &str =
     "write a list of entries such as: - {object: PDB shop/api, reason: moves in March, until: 2027-03-31}";

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use crate::api::words::count;
-use crate::cluster::{Cluster, DumpedKind, Files, read_text};
+use drainplan_model::api::words::count;
+use drainplan_model::cluster::{Cluster, DumpedKind, Files, read_text};
 
 /// The folder in which the collector of troubleshoot.sh keeps the objects.
 const RESOURCES: &str = "cluster-resources";

@@ -1,10 +1,10 @@
 //! Lets commands see as much of a dump as they would read from its cluster.
 
+use drainplan_model::cluster::{Cluster, ObjectEvent, ObjectKind};
 use drainplan_model::cluster::{Devices, Dump};
 
 use crate::cli::args::Scope;
 use crate::cli::terminal::output::{say_on_stderr, warn};
-use crate::cluster::{Cluster, ObjectEvent, ObjectKind};
 
 /// Says how old a dump is, and which namespaces it lacks.
 pub fn introduce(dump: &Dump) {

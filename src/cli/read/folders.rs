@@ -5,10 +5,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
+use drainplan_model::api::shell_word;
+use drainplan_model::cluster::Notes;
 
 use super::kustomize::{Kustomization, is_kustomization};
-use crate::api::shell_word;
-use crate::cluster::Notes;
 
 /// How many files and folders are looked at. Links can make a few folders look like millions.
 const MAX_ENTRIES: usize = 200_000;

@@ -4,6 +4,7 @@ use std::future::ready;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use drainplan_model::cluster::{Cluster, Kind, ObjectEvent, Watched};
 use futures::stream::TryReadyChunksError;
 use futures::{StreamExt as _, TryStreamExt as _};
 use kube::core::{ClusterResourceScope, NamespaceResourceScope};
@@ -16,7 +17,6 @@ use tokio::time::timeout;
 use super::request_errors;
 use crate::cli::args::Scope;
 use crate::cli::terminal::output::warn;
-use crate::cluster::{Cluster, Kind, ObjectEvent, Watched};
 use crate::controller::transport::connection::url_path::segment;
 use crate::controller::transport::watch::{self, WATCH_SECONDS};
 
@@ -152,13 +152,13 @@ impl Reader {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::{ObjectKind, kinds};
     use http::{Request, Response};
     use kube::client::Body;
     use serde_json::json;
     use tower::service_fn;
 
     use super::*;
-    use crate::cluster::{ObjectKind, kinds};
 
     /// Some proxies cut off watches. Their list would begin again and again.
     #[tokio::test]

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use drainplan_explain::budget;
 use drainplan_model::cluster::DumpedKind;
+use drainplan_model::cluster::{Cluster, Files, Intermediaries, Quota, Text, kinds};
 use futures::future::join_all;
 use futures::{StreamExt as _, stream};
 use http::Request;
@@ -16,12 +18,10 @@ use tower::{BoxError, ServiceBuilder, service_fn};
 
 use super::lists::Lists;
 use super::pages::Pages;
-use crate::budget;
 use crate::cli::args::connection::Connection;
 use crate::cli::args::{Global, Scope};
 use crate::cli::terminal::output::warn;
 use crate::cli::terminal::screen::Spinner;
-use crate::cluster::{Cluster, Files, Intermediaries, Quota, Text, kinds};
 use crate::controller::transport::connection::url_path::segment;
 use crate::controller::transport::connection::{NoConfiguration, Pings, Target};
 use crate::controller::transport::{intermediaries, scales};

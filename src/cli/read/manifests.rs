@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::cluster::{BudgetKey, Cluster, Files, Manifest, Notes, ObjectKind, Scale, Text};
 use foldhash::{HashMap, HashSet};
 use serde_json::{Value, json};
 
 use crate::cli::read::object_fields::{kind, text};
-use crate::cluster::{BudgetKey, Cluster, Files, Manifest, Notes, ObjectKind, Scale, Text};
 
 /// The budgets as the API server or a file has them.
 pub type Budgets = BTreeMap<BudgetKey, Value>;

@@ -1,13 +1,13 @@
 //! Screens show nodes without their domain, so each command accepts such a name.
 
 use anyhow::bail;
+use drainplan_model::api::words::list;
 use k8s_openapi::api::core::v1::Node;
 use kube::api::ListParams;
 use kube::{Api, ResourceExt};
 use serde_json::{Value, json};
 
 use super::live::Live;
-use crate::api::words::list;
 
 /// Returns the one node that has this name, or this name and a domain. Without such a node, the name stays as it is.
 pub fn whole<'n>(nodes: impl Iterator<Item = &'n str>, name: &'n str) -> anyhow::Result<&'n str> {

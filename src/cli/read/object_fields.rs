@@ -1,8 +1,7 @@
 //! The fields of objects in files.
 
+use drainplan_model::cluster::Manifest;
 use serde_json::{Value, json};
-
-use crate::cluster::Manifest;
 
 /// Puts all objects without a namespace into this one, as `kubectl apply` does.
 pub fn set_namespace(manifests: &mut [Manifest], namespace: &str) {

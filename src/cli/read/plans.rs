@@ -1,6 +1,7 @@
 //! Reads DrainPlans from the API server.
 
 use anyhow::Context as _;
+use drainplan_model::api::{DrainPlan, DrainPlanSpec};
 use jiff::Timestamp;
 use kube::Api;
 use kube::api::{ApiResource, DynamicObject, ListParams};
@@ -9,7 +10,6 @@ use serde_json::Value;
 
 use super::live::Live;
 use super::request_errors::sentence;
-use crate::api::{DrainPlan, DrainPlanSpec};
 use crate::cli::args::Global;
 use crate::cli::terminal::output::warn;
 use crate::controller::transport::connection::url_path::segment;
@@ -74,7 +74,7 @@ pub async fn get_as_written(live: &Live, name: &str) -> anyhow::Result<(DrainPla
     let stored = as_json(live).get(segment(name)?).await.map_err(|error| missing(name, error))?;
     let mut spec = stored.data.get("spec").cloned().unwrap_or_default();
     let plan: DrainPlan = stored.try_parse().with_context(|| format!("cannot read plan {name}"))?;
-    crate::api::migration::respell(&mut spec, &plan.spec);
+    drainplan_model::api::migration::respell(&mut spec, &plan.spec);
     Ok((plan, spec))
 }
 

@@ -4,7 +4,12 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
+use drainplan_model::api::words::list;
+use drainplan_model::api::{DrainPlan, syntax};
 use drainplan_model::cluster::Dump;
+use drainplan_model::cluster::{self, Cluster, Files, Notes, ObjectKind};
+use drainplan_planner::planner::Settings;
+use drainplan_simulate::forecast::new_plan;
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::Lease;
 use k8s_openapi::api::core::v1::Pod;
@@ -15,16 +20,11 @@ use super::folders;
 use super::live::Live;
 use super::plans::{self, Known};
 use super::{bundle, controller_lease, dumped, kustomize, request_errors};
-use crate::api::words::list;
-use crate::api::{DrainPlan, syntax};
 use crate::cli::args::{Global, Scope};
 use crate::cli::terminal::output::warn;
 use crate::cli::terminal::screen::Spinner;
-use crate::cluster::{self, Cluster, Files, Notes, ObjectKind};
 use crate::controller::transport::connection::url_path::segment;
 use crate::controller::transport::devices;
-use crate::forecast::new_plan;
-use crate::planner::Settings;
 
 /// How to create a complete dump.
 pub const DUMP: &str = "kubectl drainplan dump writes a complete file";

@@ -3,13 +3,14 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{Message, Outlook, Problem, ProblemSeverity, Reason, compose};
+use drainplan_planner::planner::remedies;
+
 use super::explain_report::{ExplainReport, PodReport};
 use super::explain_table;
 use super::problems::Pen;
-use crate::api::words::{count, list, plural};
-use crate::api::{Message, Outlook, Problem, ProblemSeverity, Reason, compose};
 use crate::cli::terminal::table::paragraph;
-use crate::planner::remedies;
 
 /// How many causes are shown.
 const MAX_CAUSES: usize = 20;

@@ -3,14 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Clock, Explainer, Judgement, Treatment, Wait};
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::{ClusterFlags, Message, Outlook, PlanWarning, PodPolicy, Problem, Remedy};
+use drainplan_model::cluster::{BudgetKey, Claim, Cluster, Pod, PodKey};
+use drainplan_planner::planner::{Settings, workload_name};
 use jiff::Timestamp;
 use serde::Serialize;
-
-use crate::api::{ClusterFlags, Message, Outlook, PlanWarning, PodPolicy, Problem, Remedy};
-use crate::cluster::{BudgetKey, Claim, Cluster, Pod, PodKey};
-use crate::explain::{Clock, Explainer, Judgement, Treatment, Wait};
-use crate::memory::Memory;
-use crate::planner::{Settings, workload_name};
 
 /// The response to a dry-run eviction.
 #[derive(Debug, Clone, Serialize)]

@@ -2,12 +2,12 @@
 
 use std::cmp::Reverse;
 
+use drainplan_planner::planner::remedies;
 use unicode_width::UnicodeWidthStr as _;
 
 use super::explain_report::{ExplainReport, PodReport};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::table::{self, Table};
-use crate::planner::remedies;
 
 /// How many groups are shown, and how many pods of a group.
 const MAX_GROUPS: usize = 20;

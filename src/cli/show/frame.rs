@@ -1,15 +1,15 @@
 //! One picture of a plan or a drain: the verdict, the nodes, and the problems. `status` and the live view both draw it.
 
 use console::Style;
+use drainplan_model::api::words::count;
+use drainplan_model::api::{
+    Command, DrainPlan, DrainPlanStatus, Message, NodeReason, PlanPhase, Problem, WarningReason, compose,
+};
 use kube::ResourceExt as _;
 
 use super::plan_problems;
 use super::problems::{Pen, mark};
 use super::{headline, impact, node_rows};
-use crate::api::words::count;
-use crate::api::{
-    Command, DrainPlan, DrainPlanStatus, Message, NodeReason, PlanPhase, Problem, WarningReason, compose,
-};
 use crate::cli::terminal::layout::Layout;
 
 /// The lines that the nodes keep beside many problems: a header, two rows, the number of the others, and a gap.

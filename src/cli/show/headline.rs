@@ -1,14 +1,13 @@
 //! The first lines about a plan: what it does, and how far it is.
 
-use jiff::{SignedDuration, Timestamp};
-use kube::ResourceExt as _;
-
-use crate::api::words::{count, number, span};
-use crate::api::{
+use drainplan_model::api::words::{count, number, span};
+use drainplan_model::api::{
     DrainPlan, DrainPlanStatus, LastRun, NeedState, NodePhase, PlanPhase, Problem, StallReason, Then,
     WaitFor, Wording, condition,
 };
-use crate::planner::Calendar;
+use drainplan_planner::planner::Calendar;
+use jiff::{SignedDuration, Timestamp};
+use kube::ResourceExt as _;
 
 /// Runs with a shorter pause between them count as one attempt.
 const NIGHT: SignedDuration = SignedDuration::from_hours(12);

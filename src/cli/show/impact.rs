@@ -1,11 +1,10 @@
 //! The impact of a waiting plan is the same on most days, so a status gives it one line, until a run has shown that it is acceptable.
 
+use drainplan_model::api::words::count;
+use drainplan_model::api::{DrainPlan, ImpactKind, Message, Problem, Remedy};
 use drainplan_planner::planner::is_usual_impact;
+use drainplan_planner::planner::remedies;
 use kube::ResourceExt as _;
-
-use crate::api::words::count;
-use crate::api::{DrainPlan, ImpactKind, Message, Problem, Remedy};
-use crate::planner::remedies;
 
 /// Replaces the impact by its two worst kinds, and the command that shows all of it.
 pub fn in_one_line(plan: &DrainPlan, problems: Vec<Problem>) -> Vec<Problem> {

@@ -3,15 +3,15 @@
 use std::cmp::Reverse;
 
 use console::{Style, truncate_str};
+use drainplan_model::api::words::{count, span};
+use drainplan_model::api::{
+    DrainPlanSpec, DrainPlanStatus, NodeCounts, NodePhase, NodeStatus, Problem, WaitFor, visible_line,
+};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use unicode_width::UnicodeWidthStr as _;
 
 use super::problems::Pen;
-use crate::api::words::{count, span};
-use crate::api::{
-    DrainPlanSpec, DrainPlanStatus, NodeCounts, NodePhase, NodeStatus, Problem, WaitFor, visible_line,
-};
 use crate::cli::terminal::table::padded;
 
 /// The width of the bar of a drain.

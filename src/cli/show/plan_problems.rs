@@ -1,9 +1,8 @@
 //! The problems of a plan as the plugin shows them: those of its status, and those that only its spec tells.
 
+use drainplan_model::api::{DrainPlan, Message, NodeReason, Problem, Remedy, compose, migration};
+use drainplan_planner::planner::Calendar;
 use jiff::{SignedDuration, Timestamp};
-
-use crate::api::{DrainPlan, Message, NodeReason, Problem, Remedy, compose, migration};
-use crate::planner::Calendar;
 
 /// A controller that can write acts on a deadline within seconds.
 const OVERDUE: SignedDuration = SignedDuration::from_mins(1);

@@ -1,10 +1,9 @@
 //! A plan as one row of `list` and `status`.
 
+use drainplan_model::api::{Columns, DrainPlan, PlanPhase, WaitingFor};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::ResourceExt as _;
 use serde::Serialize;
-
-use crate::api::{Columns, DrainPlan, PlanPhase, WaitingFor};
 
 /// The main fields of a plan. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]

@@ -1,10 +1,10 @@
 //! The lines about problems, where no live view is possible. Each one is explained once.
 
+use drainplan_model::api::{DrainPlanStatus, Outlook, Problem, ProblemSeverity};
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::problems::Pen;
-use crate::api::{DrainPlanStatus, Outlook, Problem, ProblemSeverity};
 
 /// How long pods wait before it is worth a line, if waiting may help. Most of these waits are over within moments.
 const WORTH_A_LINE: SignedDuration = SignedDuration::from_secs(5);

@@ -1,9 +1,9 @@
 //! Problems on a terminal: a mark and one line for each, then its details and its next steps. Only prose is wrapped or shortened.
 
 use console::Style;
+use drainplan_model::api::words::capitalized;
+use drainplan_model::api::{Message, Problem, ProblemSeverity, Remedy, Wording, visible_line};
 
-use crate::api::words::capitalized;
-use crate::api::{Message, Problem, ProblemSeverity, Remedy, Wording, visible_line};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::table::lines_of;
 

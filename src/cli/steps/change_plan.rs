@@ -1,12 +1,12 @@
 //! Changes a plan in the cluster.
 
 use anyhow::Context as _;
+use drainplan_model::api::DrainPlan;
+use drainplan_model::api::names::COMMAND_FIELD_MANAGER;
 use kube::Api;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
 
-use crate::api::DrainPlan;
-use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::cli::args::Global;
 use crate::cli::read::live::Live;
 use crate::cli::read::plans;

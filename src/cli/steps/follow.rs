@@ -4,13 +4,14 @@ use std::io::Write as _;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use drainplan_model::api::{DrainPlan, EventReason, Message, compose, visible};
+use drainplan_planner::planner::{self, events_between};
 use futures::StreamExt as _;
 use jiff::{SignedDuration, Timestamp};
 use kube::runtime::WatchStreamExt as _;
 use kube::runtime::watcher::{self, Event, watcher};
 use kube::{Api, ResourceExt as _};
 
-use crate::api::{DrainPlan, EventReason, Message, compose, visible};
 use crate::cli::args::{Format, Global};
 use crate::cli::read::controller_lease;
 use crate::cli::read::request_errors::sentence;
@@ -20,7 +21,6 @@ use crate::cli::show::problem_lines::Waits;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Outcome, say, warn};
 use crate::cli::terminal::screen::Screen;
-use crate::planner::{self, events_between};
 
 /// How often the times in the view are renewed, and the size of the window is read.
 const TICK: Duration = Duration::from_millis(250);
@@ -177,7 +177,7 @@ impl Shown<'_> {
     /// Shows what time alone has changed.
     fn renew(&mut self) -> anyhow::Result<()> {
         let (Some(plan), now) = (&self.plan, Timestamp::now()) else { return Ok(()) };
-        let none = crate::api::DrainPlanStatus::default();
+        let none = drainplan_model::api::DrainPlanStatus::default();
         let status = plan.status.as_ref().unwrap_or(&none);
         let problem = self.problem().cloned().or_else(|| crate::cli::show::plan_problems::overdue(plan, now));
         let subject = Subject { plan: Some(plan), status, doubt: problem.as_ref(), is_interrupted: false };

@@ -1,6 +1,10 @@
 //! How a new plan reaches the cluster.
 
 use anyhow::Context as _;
+use drainplan_model::api::names::COMMAND_FIELD_MANAGER;
+use drainplan_model::api::{AfterDrain, DrainPlan, PodRule, Window};
+use drainplan_model::cluster::only_plan;
+use drainplan_planner::planner::{Calendar, warnings_of_spec};
 use k8s_openapi::api::core::v1::Node;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
 use kube::ResourceExt as _;
@@ -8,16 +12,12 @@ use kube::api::PostParams;
 use kube::core::{PartialObjectMeta, Selector, SelectorExt as _};
 use serde_json::{Value, json};
 
-use crate::api::names::COMMAND_FIELD_MANAGER;
-use crate::api::{AfterDrain, DrainPlan, PodRule, Window};
 use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
 use crate::cli::read::controller_lease;
 use crate::cli::read::live::Live;
 use crate::cli::read::plans::{as_json, missing};
 use crate::cli::terminal::output::{Exit, Outcome, warn};
-use crate::cluster::only_plan;
-use crate::planner::{Calendar, warnings_of_spec};
 
 /// Returns a plan as in a file. Fails if the spec has unknown fields or wrong values.
 pub fn manifest(name: &str, spec: &Value) -> anyhow::Result<Value> {

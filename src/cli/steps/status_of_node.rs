@@ -1,12 +1,12 @@
 //! `status NODE` stands for another command: `nodes NODE`, or with `--watch` the status of the plan that holds the node.
 
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::Claim;
 use kube::Api;
 
-use crate::api::DrainPlan;
 use crate::cli::args::{Command, Global, Nodes, Status};
 use crate::cli::read::live::Live;
 use crate::cli::read::source::whole_name;
-use crate::cluster::Claim;
 use crate::controller::transport::connection::url_path::segment;
 
 /// Returns that command, if the name is that of a node and of no plan. Any error is left to `status`.

@@ -4,7 +4,7 @@ use std::num::NonZero;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
-use crate::forecast::{Progress, Workers};
+use drainplan_simulate::forecast::{Progress, Workers};
 
 /// A forecast has no use for more threads.
 const MAX_THREADS: usize = 8;

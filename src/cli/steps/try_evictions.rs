@@ -6,6 +6,9 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use backon::{ConstantBuilder, Retryable as _};
+use drainplan_explain::memory::Right;
+use drainplan_explain::memory::{Memory, Refusal, Repeat};
+use drainplan_model::cluster::{Pod, PodKey, Text};
 use futures::{StreamExt as _, stream};
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Pod as WirePod;
@@ -17,10 +20,7 @@ use kube::{Api, Client};
 
 use crate::cli::read::live::Live;
 use crate::cli::show::explain_report::Verified;
-use crate::cluster::{Pod, PodKey, Text};
 use crate::controller::transport::permissions;
-use crate::memory::Right;
-use crate::memory::{Memory, Refusal, Repeat};
 
 /// How many evictions are sent at the same time.
 const MAX_PARALLEL: usize = 8;
@@ -124,7 +124,7 @@ fn refusal(pod: &Pod, status: &Status) -> Refusal {
         at: Timestamp::now(),
         code: status.code,
         reason: status.reason.as_str().into(),
-        message: crate::reconciler::message(status).into(),
+        message: drainplan_planner::reconciler::message(status).into(),
         causes: causes.map(|cause| cause.reason.as_str().into()).collect(),
         budgets: Vec::new(),
         signals_operator: false,

@@ -1,10 +1,10 @@
 //! What a screen must know about its terminal and its cluster.
 
+use drainplan_model::api::{ClusterFlags, Message, Wording};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
 use super::table;
-use crate::api::{ClusterFlags, Message, Wording};
 use crate::cli::args::Global;
 
 /// The lines of the smallest terminal. A pipe counts as one.

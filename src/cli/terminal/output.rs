@@ -4,10 +4,10 @@ use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
 use anyhow::Context as _;
+use drainplan_model::api::{visible, visible_json, visible_line};
 use serde::Serialize;
 
 use super::screen::around;
-use crate::api::{visible, visible_json, visible_line};
 use crate::cli::args::Format;
 use crate::controller::process::log::VisibleFields;
 

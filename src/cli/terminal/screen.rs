@@ -7,10 +7,10 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use console::Term;
+use drainplan_model::api::visible_line;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use tracing::level_filters::LevelFilter;
 
-use crate::api::visible_line;
 use crate::cli::args::Format;
 
 /// Work that takes less time gets no spinner.

@@ -1,9 +1,8 @@
 //! Tables with aligned columns, and sentences below the rows that they explain.
 
+use drainplan_model::api::words::MAX_NAMES;
+use drainplan_model::api::{ClusterFlags, Remedy, visible_line};
 use unicode_width::UnicodeWidthStr as _;
-
-use crate::api::words::MAX_NAMES;
-use crate::api::{ClusterFlags, Remedy, visible_line};
 
 /// The most columns for sentences.
 const MAX_WIDTH: usize = 120;

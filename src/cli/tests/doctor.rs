@@ -1,13 +1,13 @@
 //! What doctor proposes for the common mistakes in budgets.
 
+use drainplan_model::api::Finding;
+use drainplan_model::cluster::{Manifest, Notes};
 use serde_json::{Value, json};
 
 use super::NOW;
-use crate::api::Finding;
 use crate::cli::commands::doctor::{pre_stop, repairs};
 use crate::cli::read::manifests;
 use crate::cli::read::object_fields;
-use crate::cluster::{Manifest, Notes};
 
 fn budget(name: &str, app: &str, field: &str, value: &Value) -> Value {
     json!({

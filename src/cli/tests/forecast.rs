@@ -1,13 +1,13 @@
 //! The text of `forecast`.
 
+use drainplan_simulate::forecast::{
+    Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Verdict, Wait,
+};
 use jiff::{SignedDuration, Timestamp};
 
 use crate::cli::commands::forecast::objects;
 use crate::cli::commands::forecast::text::{advice, first_answer};
 use crate::cli::terminal::layout::Layout;
-use crate::forecast::{
-    Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Verdict, Wait,
-};
 
 const START: Timestamp = Timestamp::constant(1_798_322_400, 0);
 

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::PodPolicy;
+use drainplan_model::cluster::{Cluster, Files, Pod};
 use serde_json::{Value, json};
 use unicode_width::UnicodeWidthStr;
 
 use super::NOW;
 use super::layout;
-use crate::api::PodPolicy;
 use crate::cli::show::explain_report::ExplainReport;
 use crate::cli::show::explain_table;
-use crate::cluster::{Cluster, Files, Pod};
-use crate::memory::Memory;
 
 /// The problems of the pods.
 const PROBLEMS: [&str; 6] =

@@ -9,6 +9,9 @@ mod screens;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::PodPolicy;
+use drainplan_model::cluster::{Cluster, Files, Pod, only_plan};
 use jiff::Timestamp;
 use serde_json::json;
 
@@ -19,10 +22,7 @@ use super::read::source;
 use super::show::explain_report::ExplainReport;
 use super::show::explain_table;
 use super::terminal::output::Exit;
-use crate::api::PodPolicy;
 use crate::cli::terminal::layout::Layout;
-use crate::cluster::{Cluster, Files, Pod, only_plan};
-use crate::memory::Memory;
 
 const NOW: Timestamp = Timestamp::constant(1_796_119_200, 0);
 
@@ -138,7 +138,7 @@ fn explains_pods_as_json() {
 #[test]
 fn the_name_of_a_budget_stands_for_its_pods() {
     let named = |name: &str| {
-        let key = crate::cluster::PodKey { namespace: "shop".into(), name: name.into() };
+        let key = drainplan_model::cluster::PodKey { namespace: "shop".into(), name: name.into() };
         let pods = explain::Selection::Pod(key).pods(&shop());
         pods.map(|pods| pods.iter().map(|pod| pod.name.to_string()).collect::<Vec<_>>()).ok()
     };

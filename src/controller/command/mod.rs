@@ -10,6 +10,12 @@ use std::collections::BTreeSet;
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::time::Duration;
 
+use command_lock::CommandLock;
+use drainplan_model::api::{DrainPlan, syntax};
+use drainplan_model::cluster::{
+    Claim, Cluster, Intermediaries, Kind, ObjectEvent, ObjectKind, Watched, WireObject, kinds,
+};
+use drainplan_planner::planner::Settings;
 use foldhash::HashSet;
 use futures::future::join_all;
 use kube::core::DeserializeGuard;
@@ -19,15 +25,12 @@ use serde_json::json;
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
-use crate::api::{DrainPlan, syntax};
-use crate::cluster::{
-    Claim, Cluster, Intermediaries, Kind, ObjectEvent, ObjectKind, Watched, WireObject, kinds,
-};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
 use crate::controller::process::shutdown::{self, BackgroundTasks};
 use crate::controller::runtime::api_worker::ApiWorker;
 use crate::controller::runtime::command_plan::CommandPlan;
+pub use crate::controller::runtime::command_plan::DrainEvent;
 use crate::controller::runtime::events::Publisher;
 use crate::controller::runtime::leadership::Leadership;
 use crate::controller::runtime::main_loop::MainLoop;
@@ -37,10 +40,6 @@ use crate::controller::transport::intermediaries;
 use crate::controller::transport::observation::Observation;
 use crate::controller::transport::rate_limit::RateLimit;
 use crate::controller::transport::watch::{self as watches, Reach};
-use crate::planner::Settings;
-use command_lock::CommandLock;
-
-pub use crate::controller::runtime::command_plan::DrainEvent;
 
 /// After this time without a sign of life a watch hangs.
 const MAX_SILENCE: Duration = Duration::from_mins(2);

@@ -4,6 +4,13 @@ use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use drainplan_explain::memory::{Permission, Right};
+use drainplan_model::api::words::{count, list};
+use drainplan_model::cluster::{Cluster, ObjectKind, Pod};
+use drainplan_planner::planner::{
+    HelpedWorkload, Helper, HelperMode, Namespaces, PodDeletion, PodPatch, Request, Settings,
+};
+use drainplan_planner::reconciler::{Failure, Now, Outcome, PlanChange, Reconciler};
 use jiff::Timestamp;
 use kube::Client;
 use tokio::sync::{mpsc, watch};
@@ -11,8 +18,6 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 
-use crate::api::words::{count, list};
-use crate::cluster::{Cluster, ObjectKind, Pod};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
 use crate::controller::process::shutdown::{self, BackgroundTasks};
@@ -25,11 +30,6 @@ use crate::controller::transport::observation::Observation;
 use crate::controller::transport::rate_limit::RateLimit;
 use crate::controller::transport::watch::{self as watches, Reach};
 use crate::controller::transport::{intermediaries, karpenter, permissions};
-use crate::memory::{Permission, Right};
-use crate::planner::{
-    HelpedWorkload, Helper, HelperMode, Namespaces, PodDeletion, PodPatch, Request, Settings,
-};
-use crate::reconciler::{Failure, Now, Outcome, PlanChange, Reconciler};
 
 /// After this time without a sign of life a watch hangs.
 const MAX_SILENCE: Duration = Duration::from_mins(2);

@@ -8,6 +8,9 @@ use std::io::{BufRead as _, Write as _};
 use std::process::Stdio;
 
 use anyhow::Context as _;
+use drainplan_explain::memory::CheckAnswer;
+use drainplan_model::api::CheckResult;
+use drainplan_model::api::words::MAX_NAMES;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
@@ -16,9 +19,6 @@ use tokio::sync::Semaphore;
 
 use super::expression::Expression;
 use super::schema::Schema;
-use crate::api::CheckResult;
-use crate::api::words::MAX_NAMES;
-use crate::memory::CheckAnswer;
 
 /// The argument with which `drainplan-controller` calls [`serve`].
 pub const ARGUMENT: &str = "evaluate-check";

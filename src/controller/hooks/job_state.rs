@@ -1,11 +1,10 @@
 //! What a Job and its pod say about how the Job goes, or how it has ended.
 
+use drainplan_explain::memory::JobView;
+use drainplan_model::api::names;
 use k8s_openapi::api::batch::v1::{Job, JobCondition};
 use k8s_openapi::api::core::v1::{ContainerStateTerminated, ContainerStatus, Pod, PodStatus};
 use kube::ResourceExt as _;
-
-use crate::api::names;
-use crate::memory::JobView;
 
 /// Returns the condition with which a Job has ended.
 pub fn ending(job: &Job) -> Option<&JobCondition> {

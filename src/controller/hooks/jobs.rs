@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::memory::{CheckAnswer, JobView, Template};
+use drainplan_model::api::{CheckResult, JobPhase, JobStatus, JobStep, names, syntax};
+use drainplan_planner::planner::{JobAction, JobRequest};
 use k8s_openapi::api::batch::v1::{CronJob, Job};
 use k8s_openapi::api::core::v1::Pod;
 use kube::api::{DeleteParams, ListParams, Patch, PatchParams, PostParams, Preconditions};
@@ -10,10 +13,7 @@ use serde_json::{Value, json};
 
 use super::job_state;
 use super::template::{self, Purpose};
-use crate::api::{CheckResult, JobPhase, JobStatus, JobStep, names, syntax};
 use crate::controller::process::error_text::with_causes;
-use crate::memory::{CheckAnswer, JobView, Template};
-use crate::planner::{JobAction, JobRequest};
 
 /// How long a Job and its logs stay after it has succeeded, and after it has failed.
 const SUCCEEDED_SECONDS: i32 = 3600;

@@ -20,10 +20,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use drainplan_explain::memory::{CheckAnswer, CheckQuery};
+use drainplan_model::api::CheckResult;
 use kube::Client;
-
-use crate::api::CheckResult;
-use crate::memory::{CheckAnswer, CheckQuery};
 use prometheus::{Login, Prometheus};
 use schema::Schemas;
 

@@ -1,5 +1,7 @@
 //! Checks on objects: lists them page by page, and keeps none.
 
+use drainplan_explain::memory::{CheckAnswer, ObjectsQuery};
+use drainplan_model::api::{CheckResult, syntax};
 use kube::api::{DynamicObject, ListParams};
 use kube::client::Body;
 use kube::core::{ApiResource, GroupVersion, Request, Status};
@@ -8,11 +10,9 @@ use kube::{Client, Resource as _};
 
 use super::evaluator::{Evaluator, Page};
 use super::schema::Schemas;
-use crate::api::{CheckResult, syntax};
 use crate::controller::process::error_text::{sentence, with_causes};
 use crate::controller::transport::connection::url_path;
 use crate::controller::transport::connection::web::read_body;
-use crate::memory::{CheckAnswer, ObjectsQuery};
 
 const MAX_OBJECTS: usize = 5000;
 const PAGE_OBJECTS: u32 = 200;

@@ -7,6 +7,9 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use drainplan_explain::memory::CheckAnswer;
+use drainplan_model::api::words::list;
+use drainplan_model::api::{CheckResult, visible_line};
 use http::header::{AUTHORIZATION, CONTENT_TYPE};
 use http::{HeaderValue, StatusCode};
 use kube::Client;
@@ -15,11 +18,8 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 
 use super::promql::{self, Selector};
-use crate::api::words::list;
-use crate::api::{CheckResult, visible_line};
 use crate::controller::process::error_text::sentence;
 use crate::controller::transport::connection::web::{WebClient, read_body};
-use crate::memory::CheckAnswer;
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 const MAX_BYTES: usize = 1 << 20;

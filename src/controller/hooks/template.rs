@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_explain::memory::Template;
+use drainplan_model::api::{JobStep, names};
+use drainplan_model::cluster::{Text, placement_of};
 use k8s_openapi::api::batch::v1::{CronJob, Job, JobSpec};
 use k8s_openapi::api::core::v1::{
     Affinity, EnvVar, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PodSpec,
@@ -9,10 +12,6 @@ use k8s_openapi::api::core::v1::{
 };
 use kube::core::ObjectMeta;
 use serde_json::json;
-
-use crate::api::{JobStep, names};
-use crate::cluster::{Text, placement_of};
-use crate::memory::Template;
 
 /// What a Job is for.
 pub struct Purpose<'a> {

@@ -11,11 +11,17 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use drainplan_model::api::{DrainPlan, IntOrPercent, names};
+use drainplan_model::cluster::{PodKey, Selector};
+use drainplan_planner::planner::{Helper, Namespaces, Settings};
 use kube::api::ListParams;
 use kube::{Api, Client};
+use lease::{Elector, Identity};
+use serve::Server;
 use tokio_util::sync::CancellationToken;
 
 use crate::controller::hooks::{HookOptions, Hooks};
+use crate::controller::process::error_text;
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::{Metrics, watched_kinds};
 use crate::controller::process::shutdown::{self, BackgroundTasks};
@@ -29,14 +35,7 @@ use crate::controller::transport::clock::Clock;
 use crate::controller::transport::connection::{Access, Pings};
 use crate::controller::transport::pulse::Pulse;
 use crate::controller::transport::rate_limit::RateLimit;
-use lease::{Elector, Identity};
-use serve::Server;
-
-use crate::api::{DrainPlan, IntOrPercent, names};
-use crate::cluster::{PodKey, Selector};
-use crate::controller::process::error_text;
 use crate::controller::transport::{heartbeats, watch};
-use crate::planner::{Helper, Namespaces, Settings};
 
 /// After this time without a sign of life the main loop or a watch hangs. The loop runs at least every 30 s.
 const MAX_SILENCE: Duration = Duration::from_mins(2);

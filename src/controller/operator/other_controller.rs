@@ -1,14 +1,14 @@
 //! Refuses to start beside a controller with another Lease, because both would drain nodes.
 
+use drainplan_explain::memory::Permission;
+use drainplan_model::api::names;
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::Lease;
 use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt as _};
 
-use crate::api::names;
 use crate::controller::transport::call::{REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::permissions::check_access;
-use crate::memory::Permission;
 
 /// Fails if another Lease has a leader that runs plans. This is for a person's kubeconfig. The installed controller may not list Leases,
 /// so no tenant can stop it with one.

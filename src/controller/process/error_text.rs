@@ -2,9 +2,8 @@
 
 use std::error::Error;
 
+use drainplan_model::api::visible_line;
 use kube::config::KubeconfigError;
-
-use crate::api::visible_line;
 
 /// Returns an error and its causes as one sentence.
 #[must_use]

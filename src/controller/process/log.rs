@@ -2,11 +2,10 @@
 
 use std::{fmt, io};
 
+use drainplan_model::api::{visible_json, visible_line};
 use tracing_subscriber::field::RecordFields;
 use tracing_subscriber::fmt::FormatFields;
 use tracing_subscriber::fmt::format::{DefaultFields, Writer};
-
-use crate::api::{visible_json, visible_line};
 
 /// The format of the message and the fields in a line of text.
 pub struct VisibleFields;

@@ -13,29 +13,29 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use drainplan_model::api::names::{
+    DRAINED, FIELD_MANAGER, ORDER, REBOOT_AGENT, REBOOT_DECLINED, REBOOT_DELAYED, REBOOT_REQUIRED,
+    REBOOT_REQUIRED_SINCE, REBOOTING, STATE,
+};
+use drainplan_model::api::words::instant;
+use drainplan_model::api::{DrainPlan, syntax};
+use drainplan_model::cluster;
+use drainplan_model::cluster::Claim;
+use drainplan_planner::planner::agent::{Machine, Step, next};
+use drainplan_planner::planner::has_drained_label;
 use futures::{Stream, StreamExt as _};
 use k8s_openapi::api::core::v1::Node;
 use kube::api::{Patch, PatchParams};
 use kube::runtime::{WatchStreamExt as _, watcher};
 use kube::{Api, Client};
 use serde_json::{Value, json};
+use shared::Host;
 use tokio::time::{Instant, sleep};
 
-use crate::api::names::{
-    DRAINED, FIELD_MANAGER, ORDER, REBOOT_AGENT, REBOOT_DECLINED, REBOOT_DELAYED, REBOOT_REQUIRED,
-    REBOOT_REQUIRED_SINCE, REBOOTING, STATE,
-};
-use crate::api::words::instant;
-use crate::api::{DrainPlan, syntax};
-use crate::cluster;
-use crate::cluster::Claim;
 use crate::controller::process::error_text::sentence;
 use crate::controller::process::shutdown;
 use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::connection::{Access, Pings};
-use crate::planner::agent::{Machine, Step, next};
-use crate::planner::has_drained_label;
-use shared::Host;
 
 /// The file in which Linux shows its boot ID, also to containers.
 const BOOT_ID: &str = "/proc/sys/kernel/random/boot_id";

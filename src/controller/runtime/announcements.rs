@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
+use drainplan_planner::planner::{Announcement, PlanEvent, RunTime, Severity, Subject};
+use drainplan_planner::reconciler::{Now, Reconciler};
 use foldhash::{HashMap, HashSet};
 
 use super::events::{RENEWAL, Series, hash};
-use crate::planner::{Announcement, PlanEvent, RunTime, Severity, Subject};
-use crate::reconciler::{Now, Reconciler};
 
 /// How many nodes one step looks at, and the pause after it. Decisions wait for a step.
 const STEP: usize = 5;
@@ -96,8 +96,9 @@ impl Announcer {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::OwnerRef;
+
     use super::*;
-    use crate::cluster::OwnerRef;
 
     fn events(count: usize) -> Vec<PlanEvent> {
         let owner = OwnerRef {

@@ -6,6 +6,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::memory::{CheckQuery, Right};
+use drainplan_model::api::DrainPlan;
+use drainplan_model::api::names::{self, FIELD_MANAGER};
+use drainplan_model::cluster::{OwnerRef, PodKey, Scale, Text, Watched, kinds};
+use drainplan_planner::planner::{
+    Evict, JobRequest, NodeChange, PodDeletion, PodPatch, Request, StatusWrite,
+};
+use drainplan_planner::reconciler::{EvictionAnswer, Failure, Outcome, causes};
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::policy::v1::Eviction;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{DeleteOptions, ObjectMeta, Preconditions};
@@ -20,9 +28,6 @@ use super::chat::Notifier;
 use super::command_plan::CommandPlan;
 use super::leadership::{Leadership, ReleaseHandle};
 use super::{eviction_cause, surge};
-use crate::api::DrainPlan;
-use crate::api::names::{self, FIELD_MANAGER};
-use crate::cluster::{OwnerRef, PodKey, Scale, Text, Watched, kinds};
 use crate::controller::hooks::{Hooks, jobs};
 use crate::controller::process::metrics::{Metrics, drain_durations};
 use crate::controller::transport::api_server::ApiServer;
@@ -30,9 +35,6 @@ use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeou
 use crate::controller::transport::observation::observed_plan;
 use crate::controller::transport::rate_limit::RateLimit;
 use crate::controller::transport::{permissions, scales};
-use crate::memory::{CheckQuery, Right};
-use crate::planner::{Evict, JobRequest, NodeChange, PodDeletion, PodPatch, Request, StatusWrite};
-use crate::reconciler::{EvictionAnswer, Failure, Outcome, causes};
 
 /// How long a request may wait for the rate limit. After that it is not sent, because its decision is too old.
 const RATE_LIMIT_TIMEOUT: Duration = Duration::from_secs(3);
@@ -454,13 +456,13 @@ fn is_still(pod: &ObjectMeta, eviction: &Evict) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_planner::planner::{PlanEvent, Severity, Subject};
     use tokio::time::Instant;
 
     use super::*;
     use crate::controller::operator::lease::{Elector, Identity};
     use crate::controller::process::health::Health;
     use crate::controller::transport::fake::FakeApi;
-    use crate::planner::{PlanEvent, Severity, Subject};
 
     impl ApiWorker {
         /// Returns a worker that never loses its lease.

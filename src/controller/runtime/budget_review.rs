@@ -8,14 +8,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use drainplan_explain::budget::scales_of;
+use drainplan_explain::explain::{BudgetProblem, Clock, Explainer};
+use drainplan_model::api::{EventReason, Finding, Reason};
+use drainplan_model::cluster::{BudgetKey, Cluster, OwnerRef, Text};
+use drainplan_planner::other_drains::nodes_held_by;
+use drainplan_planner::planner::{PlanEvent, Severity, Subject};
+use drainplan_planner::reconciler::Now;
+
 use super::events::{RENEWAL, Series, hash};
-use crate::api::{EventReason, Finding, Reason};
-use crate::budget::scales_of;
-use crate::cluster::{BudgetKey, Cluster, OwnerRef, Text};
-use crate::explain::{BudgetProblem, Clock, Explainer};
-use crate::other_drains::nodes_held_by;
-use crate::planner::{PlanEvent, Severity, Subject};
-use crate::reconciler::Now;
 
 /// The time between two reviews grows with the number of budgets, within these limits. A problem counts when two reviews in a row find it.
 const PAUSE_PER_BUDGET: Duration = Duration::from_millis(40);
@@ -226,11 +227,11 @@ fn event(budget: &BudgetKey, problem: &BudgetProblem) -> PlanEvent {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::{ObjectEvent, ObjectKind, WireObject};
     use jiff::Timestamp;
     use serde_json::json;
 
     use super::*;
-    use crate::cluster::{ObjectEvent, ObjectKind, WireObject};
 
     const DAY: Duration = Duration::from_hours(24);
 

@@ -2,15 +2,14 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, names};
+use drainplan_model::cluster::{Cluster, PodKey, Text};
+use drainplan_planner::planner::{Evict, NodeChange, Request, StatusWrite};
+use drainplan_planner::reconciler::{Failure, ObservedPlan, Outcome};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{ObjectMeta, Time};
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
-
-use crate::api::{DrainPlan, DrainPlanStatus, names};
-use crate::cluster::{Cluster, PodKey, Text};
-use crate::planner::{Evict, NodeChange, Request, StatusWrite};
-use crate::reconciler::{Failure, ObservedPlan, Outcome};
 
 /// What a command can tell its user.
 #[derive(Debug)]

@@ -2,13 +2,13 @@
 
 use std::borrow::Cow;
 
+use drainplan_explain::explain::reason_of_answer;
+use drainplan_model::api::Reason;
+use drainplan_planner::reconciler::EvictionAnswer;
 use kube::core::Status;
 
-use crate::api::Reason;
 use crate::controller::process::metrics::EvictionCause;
 use crate::controller::transport::call::CallError;
-use crate::explain::reason_of_answer;
-use crate::reconciler::EvictionAnswer;
 
 /// Returns the labels `code` and `cause` of an eviction request. `signals_operator`: the budget allows no eviction, and the
 /// request was sent for the pod's operator to see.
@@ -72,10 +72,10 @@ fn cause(status: &Status) -> EvictionCause {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_planner::reconciler::Failure;
     use serde_json::json;
 
     use super::*;
-    use crate::reconciler::Failure;
 
     /// Returns a refusal with at most one cause, given as reason and message.
     fn refused(code: u16, message: &str, cause: Option<(&str, &str)>) -> EvictionAnswer {

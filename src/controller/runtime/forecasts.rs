@@ -5,19 +5,18 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::explain::allows_deletions;
+use drainplan_explain::memory::ExpectedCourse;
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, PlanPhase, StallReason, WarningReason};
+use drainplan_model::cluster::Cluster;
+use drainplan_planner::planner::Settings;
+use drainplan_planner::reconciler::Reconciler;
+use drainplan_simulate::forecast::{Assumptions, Question, Watch, expected_course};
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 use tokio::sync::oneshot;
 use tokio::time::Instant;
-
-use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, StallReason, WarningReason};
-use crate::cluster::Cluster;
-use crate::explain::allows_deletions;
-use crate::forecast::{Assumptions, Question, Watch, expected_course};
-use crate::memory::ExpectedCourse;
-use crate::planner::Settings;
-use crate::reconciler::Reconciler;
 
 /// The shortest pause between two simulations.
 const MIN_PAUSE: Duration = Duration::from_secs(10);
@@ -224,12 +223,12 @@ fn course_within(question: &Question, limit: Duration, compares: bool) -> Option
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::api::NodeCounts;
+    use drainplan_model::cluster::{Files, Pod};
+    use drainplan_planner::reconciler::{Now, ObservedPlan, PlanChange};
     use serde_json::json;
 
     use super::*;
-    use crate::api::NodeCounts;
-    use crate::cluster::{Files, Pod};
-    use crate::reconciler::{Now, ObservedPlan, PlanChange};
 
     fn plan(suspend: bool) -> DrainPlan {
         let plan = json!({

@@ -6,6 +6,9 @@
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::time::Duration;
 
+use drainplan_model::cluster::Cluster;
+use drainplan_planner::planner::Settings;
+use drainplan_planner::reconciler::{Now, Outcome, Reconciler};
 use foldhash::HashSet;
 use futures::future::OptionFuture;
 use tokio::sync::{mpsc, watch};
@@ -20,15 +23,12 @@ use super::leadership::Leadership;
 use super::node_conditions::NodeConditions;
 use super::reporter::Reporter;
 use super::request_log::{log_outcome, log_request};
-use crate::cluster::Cluster;
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
 use crate::controller::transport::api_server::Facts;
 use crate::controller::transport::clock::Clock;
 use crate::controller::transport::heartbeats::{Link, Members};
 use crate::controller::transport::observation::Observation;
-use crate::planner::Settings;
-use crate::reconciler::{Now, Outcome, Reconciler};
 
 /// How long the loop waits for outcomes during the shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -354,11 +354,11 @@ impl MainLoop {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::{ObjectEvent, ObjectKind, WireObject};
     use kube::runtime::watcher::Event;
     use serde_json::json;
 
     use super::*;
-    use crate::cluster::{ObjectEvent, ObjectKind, WireObject};
     use crate::controller::operator::lease::{Elector, Identity};
     use crate::controller::transport::fake::{FakeApi, Mode};
     use crate::controller::transport::rate_limit::RateLimit;

@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use drainplan_model::api::words::{count, list};
+use drainplan_model::api::{Problem, Reason};
+use drainplan_model::cluster::Cluster;
+use drainplan_planner::other_drains::{Blocker, Stuck};
+use drainplan_planner::planner::PlanEvent;
 use foldhash::HashMap;
 use k8s_openapi::api::core::v1::ObjectReference;
 
 use super::events::{RENEWAL, Series};
 use super::plan_events::reference_to;
-use crate::api::words::{count, list};
-use crate::api::{Problem, Reason};
-use crate::cluster::Cluster;
-use crate::other_drains::{Blocker, Stuck};
-use crate::planner::PlanEvent;
 
 /// How many events one round of the survey publishes or renews.
 const MAX_EVENTS: usize = 20;
@@ -107,10 +107,10 @@ fn name(blocker: &Blocker) -> String {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_planner::other_drains::fleet::{Fleet, taint};
     use serde_json::json;
 
     use super::*;
-    use drainplan_planner::other_drains::fleet::{Fleet, taint};
 
     /// Lets rounds pass. Returns the kinds of the objects of each round's events, and the titles of the messages.
     fn run(fleet: &mut Fleet, told: &mut Told, minutes: u64) -> (Vec<Vec<String>>, Vec<String>) {

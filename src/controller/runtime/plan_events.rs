@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
+use drainplan_model::api::{DrainPlan, EventReason};
+use drainplan_model::cluster::{BudgetKey, Cluster, PodKey};
+use drainplan_planner::planner::{PlanEvent, Severity, Subject, UnreadablePlan};
+use drainplan_planner::reconciler::EventBatch;
 use foldhash::HashMap;
 use k8s_openapi::api::core::v1::ObjectReference;
 use kube::{Resource as _, ResourceExt as _};
 use tokio::time::Instant;
 
 use super::events::{Publisher, Series};
-use crate::api::{DrainPlan, EventReason};
-use crate::cluster::{BudgetKey, Cluster, PodKey};
-use crate::planner::{PlanEvent, Severity, Subject, UnreadablePlan};
-use crate::reconciler::EventBatch;
 
 /// Minimum time between two events with the same reason on the same pod or budget.
 const COOLDOWN: Duration = Duration::from_mins(5);

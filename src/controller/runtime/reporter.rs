@@ -2,6 +2,11 @@
 
 use std::time::Duration;
 
+use drainplan_model::api::{Command, Wording};
+use drainplan_model::cluster::Cluster;
+use drainplan_planner::other_drains::Survey;
+use drainplan_planner::planner::{CordonedNode, Decisions, Unplanned, UnreadablePlan};
+use drainplan_planner::reconciler::{EventBatch, Now, Reconciler};
 use foldhash::HashSet;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
@@ -14,12 +19,7 @@ use super::events::Publisher;
 use super::missing_plan::MissingPlan;
 use super::other_drains::Told;
 use super::plan_events::{self, EventCooldown};
-use crate::api::{Command, Wording};
-use crate::cluster::Cluster;
 use crate::controller::process::metrics::Metrics;
-use crate::other_drains::Survey;
-use crate::planner::{CordonedNode, Decisions, Unplanned, UnreadablePlan};
-use crate::reconciler::{EventBatch, Now, Reconciler};
 
 /// The source of the main loop's events and metrics.
 pub struct Reporter {

@@ -1,9 +1,9 @@
 //! The log lines about requests and their outcomes.
 
-use crate::cluster::{Cluster, Scale};
-use crate::memory::{Permission, Right};
-use crate::planner::Request;
-use crate::reconciler::{EvictionAnswer, Failure, Outcome, PlanStore, Reconciler};
+use drainplan_explain::memory::{Permission, Right};
+use drainplan_model::cluster::{Cluster, Scale};
+use drainplan_planner::planner::Request;
+use drainplan_planner::reconciler::{EvictionAnswer, Failure, Outcome, PlanStore, Reconciler};
 
 /// Logs a request that patches a node, evicts a pod or hands over the lease.
 pub fn log_request(request: &Request) {

@@ -1,13 +1,12 @@
 //! Sends the requests by which pods are moved and restarted.
 
+use drainplan_model::cluster::{Cluster, ObjectEvent, Operator, Requirement, Selector, Watched, kinds};
+use drainplan_planner::planner::{PodDeletion, PodPatch};
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Pod;
 use kube::api::{DeleteParams, ListParams, Patch, PatchParams, Preconditions};
 use kube::core::{Expression, Status};
 use kube::{Api, Client, ResourceExt as _};
-
-use crate::cluster::{Cluster, ObjectEvent, Operator, Requirement, Selector, Watched, kinds};
-use crate::planner::{PodDeletion, PodPatch};
 
 /// Patches a pod as it is now, unless it has changed since the decision.
 pub async fn patch_pod(client: &Client, patch: &PodPatch, manager: &str) -> Result<(), kube::Error> {

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use drainplan_model::cluster::Text;
 use http::header::{ETAG, IF_NONE_MATCH};
 use http::{HeaderValue, Request};
 use kube::Client;
@@ -16,7 +17,6 @@ use tokio::time::{Instant, sleep};
 
 use super::call::{SLOW_ANSWER, with_timeout};
 use super::status_schema;
-use crate::cluster::Text;
 
 const DOCUMENT: &str = "/openapi/v3/apis/drainplan.dev/v1alpha1";
 /// The time between two readings, and that while the CRD is outdated.

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use drainplan_model::cluster::{DeviceObjects, Devices};
 use kube::Client;
 use kube::runtime::watcher::{self, Config};
 use serde_json::Value;
@@ -11,7 +12,6 @@ use tokio_util::sync::CancellationToken;
 
 use super::observation::Observation;
 use super::optional_kinds::{self, PATIENCE, Store};
-use crate::cluster::{DeviceObjects, Devices};
 
 /// How long changes are collected. Each report costs a look at all pods.
 const COALESCE: Duration = Duration::from_millis(500);

@@ -5,6 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use drainplan_explain::memory::{Heartbeat, Heartbeats};
+use drainplan_model::cluster::{Cluster, Text};
 use futures::future::join_all;
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::{Lease, LeaseSpec};
@@ -15,8 +17,6 @@ use tokio::time::{Instant, timeout};
 
 use super::call::{CallError, SLOW_ANSWER, with_timeout};
 use super::clock::Clock;
-use crate::cluster::{Cluster, Text};
-use crate::memory::{Heartbeat, Heartbeats};
 
 /// The time between two readings while a plan is in progress, and while none is.
 const BUSY_INTERVAL: Duration = Duration::from_secs(2);

@@ -4,6 +4,10 @@ use std::collections::BTreeMap;
 use std::future::ready;
 use std::time::Duration;
 
+use drainplan_model::cluster::{
+    Admission, Autoscaler, Autoscalers, Intermediaries, LoadBalancer, Quota, RevisionService, Selector,
+    Unread, Webhook,
+};
 use futures::StreamExt as _;
 use futures::future::try_join_all;
 use futures::stream::{self, BoxStream};
@@ -23,10 +27,6 @@ use tokio_util::sync::CancellationToken;
 use super::call::{REQUEST_TIMEOUT, with_timeout};
 use super::connection::url_path::segment;
 use super::observation::Observation;
-use crate::cluster::{
-    Admission, Autoscaler, Autoscalers, Intermediaries, LoadBalancer, Quota, RevisionService, Selector,
-    Unread, Webhook,
-};
 
 /// How often the webhooks are read without a change of their configurations, because their Services may have changed.
 const INTERVAL: Duration = Duration::from_mins(1);

@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::DrainPlan;
 use drainplan_model::cluster::Karpenter;
+use drainplan_model::cluster::{Devices, Intermediaries, ObjectEvent, ObjectKind, Unread};
+use drainplan_planner::planner::UnreadablePlan;
+use drainplan_planner::reconciler::{Now, ObservedPlan, PlanChange, Reconciler};
 use kube::ResourceExt as _;
 use kube::core::DeserializeGuard;
 use kube::runtime::watcher::Event;
 
-use crate::api::DrainPlan;
-use crate::cluster::{Devices, Intermediaries, ObjectEvent, ObjectKind, Unread};
 use crate::controller::process::metrics::{Metrics, PLAN_KIND};
-use crate::planner::UnreadablePlan;
-use crate::reconciler::{Now, ObservedPlan, PlanChange, Reconciler};
 
 /// One event of a watch.
 pub enum Observation {

@@ -1,14 +1,13 @@
 //! What this process may do. The server lets every authenticated user ask (`system:basic-user`).
 
+use drainplan_explain::memory::{Permission, Right};
+use drainplan_model::cluster::Text;
 use k8s_openapi::api::authentication::v1::SelfSubjectReview;
 use k8s_openapi::api::authorization::v1::{
     ResourceAttributes, SelfSubjectAccessReview, SelfSubjectAccessReviewSpec,
 };
 use kube::api::PostParams;
 use kube::{Api, Client};
-
-use crate::cluster::Text;
-use crate::memory::{Permission, Right};
 
 /// A verb on a resource: API group, resource, subresource, verb.
 pub(crate) type Access = (&'static str, &'static str, Option<&'static str>, &'static str);

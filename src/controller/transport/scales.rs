@@ -1,12 +1,12 @@
 //! Reads how many pods an owner wants whose kind is not watched, in the same way as the disruption controller.
 
+use drainplan_model::cluster::{OwnerRef, Scale, Text};
 use kube::api::DynamicObject;
 use kube::core::{GroupVersion, Status};
 use kube::{Api, Client, discovery};
 use serde_json::Value;
 
 use super::connection::url_path;
-use crate::cluster::{OwnerRef, Scale, Text};
 use crate::controller::process::error_text::with_causes;
 
 /// Reads the `scale` subresource of an owner (see `getScaleController` in `disruption.go`).

@@ -11,7 +11,7 @@ use serde_json::Value;
 pub fn undeclared(document: &Value) -> Option<BTreeSet<String>> {
     let schemas = document.pointer("/components/schemas")?.as_object()?;
     let (_, served) = schemas.iter().find(|(name, _)| name.ends_with(".DrainPlan"))?;
-    let crd = serde_json::to_value(crate::api::crd()).ok()?;
+    let crd = serde_json::to_value(drainplan_model::api::crd()).ok()?;
     let ours = crd.pointer("/spec/versions/0/schema/openAPIV3Schema/properties/status")?;
     let mut lacking = BTreeSet::new();
     compare(ours, served.pointer("/properties/status")?, "", &mut lacking);

@@ -1,6 +1,6 @@
 //! Numbers and percentages of a budget's spec (`apimachinery/pkg/util/intstr: GetScaledValueFromIntOrPercent`).
 
-use crate::cluster::Amount;
+use drainplan_model::cluster::Amount;
 
 /// Returns how many pods an amount means out of `total`. Percentages round up in both fields of a budget.
 ///

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::cluster::{Amount, Cluster, OwnerRef, Pdb, Pod, Text};
+use drainplan_model::cluster::{Amount, Cluster, OwnerRef, Pdb, Pod, Text};
 
 use super::amount::scaled;
 use super::numbers::{Computed, counts_by_scale, desired_of, selected};

@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Amount, Cluster, OwnerRef, Pdb, Pod, Text};
 use jiff::{SignedDuration, Timestamp};
-
-use crate::cluster::{Amount, Cluster, OwnerRef, Pdb, Pod, Text};
 
 use super::amount::scaled;
 use super::owners::{self, Found, OwnerScale};

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-use super::numbers::selected;
-use super::owners::{DesiredReplicas, desired_replicas, scaled_owner};
-use crate::cluster::{
+use drainplan_model::cluster::{
     Amount, Cluster, Labels, Operator, OwnerRef, Pdb, Pod, RestartPolicy, Scale, SingleInstance, System, Text,
 };
+
+use super::numbers::selected;
+use super::owners::{DesiredReplicas, desired_replicas, scaled_owner};
 
 /// Labels that differ between the pods of one owner and do not mark a role.
 const OWN_LABELS: [&str; 4] = [

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::cluster::{Cluster, Labels, OwnerRef, Pod, Scale, Text, Workload, WorkloadKind};
+use drainplan_model::cluster::{Cluster, Labels, OwnerRef, Pod, Scale, Text, Workload, WorkloadKind};
 
 /// The disruption controller's result for the owner of a pod.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,15 +2,14 @@
 
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, Pdb, Pod, Text};
 use jiff::Timestamp;
-
-use crate::cluster::{Cluster, Pdb, Pod, Text};
-use crate::memory::Evictions;
 
 use super::best_case::{self, BestCase};
 use super::numbers::{Computed, recompute, selected};
 use super::uncounted::{self, CorrectedNumbers, Moved, UncountedOwner};
 use super::verdict::{Cause, check_allowance};
+use crate::memory::Evictions;
 
 /// A budget at one instant.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::{Cluster, OwnerRef, Pdb, Text};
+use drainplan_model::cluster::{Cluster, OwnerRef, Pdb, Text};
 
 use super::numbers::{Computed, counts_by_scale, desired_of};
 use super::owners::{DesiredReplicas, desired_replicas};

@@ -1,6 +1,6 @@
 //! The Eviction API's answer (`eviction.go: Create`).
 
-use crate::cluster::{Cluster, Pdb, Pod, PodPhase, Text, UnhealthyPolicy};
+use drainplan_model::cluster::{Cluster, Pdb, Pod, PodPhase, Text, UnhealthyPolicy};
 
 /// The most unconfirmed disruptions with which the server still evicts (`eviction.go: MaxDisruptedPodSize`).
 pub const MAX_DISRUPTED_PODS: usize = 2000;

@@ -3,13 +3,13 @@
 use std::hash::Hash;
 use std::sync::Arc;
 
+use drainplan_model::api::PodPolicy;
+use drainplan_model::cluster::{BudgetKey, Pod, SameAs, Text};
 use foldhash::HashMap;
 use jiff::Timestamp;
 
 use super::judgement::Judgement;
-use crate::api::PodPolicy;
 use crate::budget::{BudgetState, Moved};
-use crate::cluster::{BudgetKey, Pod, SameAs, Text};
 
 /// For how many decisions an unused value is kept, unless there are too many.
 const LONGEST_UNUSED: u64 = 1000;

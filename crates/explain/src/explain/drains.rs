@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, DrainSign, Node, Pod, Text};
+
 use super::explainer::Explainer;
 use super::facts::moves::Owners;
 use crate::budget;
-use crate::cluster::{Cluster, DrainSign, Node, Pod, Text};
 use crate::scheduler::ExtraRoom;
 
 /// Whether a drain still has to evict a pod.

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::{Arc, LazyLock, OnceLock};
 
+use drainplan_model::api::{Loss, Message, Outlook, PodAction, PodPolicy, Reason, names};
+use drainplan_model::cluster::{BudgetKey, Cluster, OwnerRef, Pdb, Pod, SameAs, Text};
 use foldhash::HashMap;
 use jiff::Timestamp;
 
@@ -20,9 +22,7 @@ use super::losses::{self, PodLoss};
 use super::rules::case::Case;
 use super::snapshot::Snapshot;
 use super::{messages, missing_pods, node_waits, remarks, rules};
-use crate::api::{Loss, Message, Outlook, PodAction, PodPolicy, Reason, names};
 use crate::budget::{self, BudgetState, Cause, Moved, Verdict};
-use crate::cluster::{BudgetKey, Cluster, OwnerRef, Pdb, Pod, SameAs, Text};
 use crate::memory::{Anomaly, Memory, Refusal, Right};
 
 /// How many budgets a wait names: any number may select a pod.

@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::Finding;
+use drainplan_model::cluster::{Cluster, Pdb, Pod, UnhealthyPolicy};
+
 use super::facts::budget::BudgetDetails;
 use super::facts::unready;
 use super::judgement::Explanation;
@@ -11,9 +14,7 @@ use super::rules::{
     unobserved_spec,
 };
 use super::snapshot::Snapshot;
-use crate::api::Finding;
 use crate::budget::{self, Cause};
-use crate::cluster::{Cluster, Pdb, Pod, UnhealthyPolicy};
 
 /// A problem of a budget.
 #[derive(Debug, Clone, PartialEq, Eq)]

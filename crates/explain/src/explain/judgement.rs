@@ -2,12 +2,12 @@
 
 use std::sync::{Arc, OnceLock};
 
+use drainplan_model::api::{Command, Message, Outlook, Reason, Remedy, RemedyKind};
+use drainplan_model::cluster::{BudgetKey, OwnerRef, Text};
 use jiff::{SignedDuration, Timestamp};
 
 use super::losses::PodLoss;
-use crate::api::{Command, Message, Outlook, Reason, Remedy, RemedyKind};
 use crate::budget::Verdict;
-use crate::cluster::{BudgetKey, OwnerRef, Text};
 use crate::memory::Anomaly;
 
 /// How long something may take before it is reported. An argument, so that tests need not wait.

@@ -1,9 +1,10 @@
 //! What a pod loses in a drain, and whether somebody has allowed that. Each way to remove a pod, and each preview, asks here.
 
+use drainplan_model::api::{Eviction, Loss, NodeFate, PodPolicy, Protected};
+use drainplan_model::cluster::{Cluster, LocalKind, LocalVolume, Node, PersistentVolume, Pod, System, Text};
+
 use super::clock::Clock;
 use super::selection::first_rule;
-use crate::api::{Eviction, Loss, NodeFate, PodPolicy, Protected};
-use crate::cluster::{Cluster, LocalKind, LocalVolume, Node, PersistentVolume, Pod, System, Text};
 use crate::scheduler::{Reach, is_local_to, is_tied_to, may_get_new_node};
 
 /// One loss of one pod.

@@ -1,10 +1,11 @@
 //! How messages name things.
 
-use crate::api::Message;
-use crate::api::words::{self, list_first};
-pub use crate::api::words::{MAX_NAMES, count};
+use drainplan_model::api::Message;
+use drainplan_model::api::words::{self, list_first};
+pub use drainplan_model::api::words::{MAX_NAMES, count};
+use drainplan_model::cluster::{Amount, Operator, Pdb, Pod, Requirement, Selector};
+
 use crate::budget::Computed;
-use crate::cluster::{Amount, Operator, Pdb, Pod, Requirement, Selector};
 
 /// The longest message, in bytes.
 const MAX_MESSAGE: usize = 600;

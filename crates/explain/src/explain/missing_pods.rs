@@ -1,11 +1,12 @@
 //! Owners whose pods were evicted and that have fewer Ready pods than before.
 
+use drainplan_model::api::{Message, compose};
+use drainplan_model::cluster::{OwnerRef, Pod};
+
 use super::facts::owners;
 use super::facts::unready::{self, Unready};
 use super::messages;
 use super::snapshot::Snapshot;
-use crate::api::{Message, compose};
-use crate::cluster::{OwnerRef, Pod};
 
 /// Describes what an owner lacks: the numbers, and one pod that is not Ready, or why no pod is created.
 pub fn describe(snapshot: &Snapshot<'_>, owner: &OwnerRef, wanted: i32) -> Message {

@@ -1,13 +1,14 @@
 //! What the [`Explainer`] says about starting the replacement of a pod first.
 
+use drainplan_model::api::words::list;
+use drainplan_model::api::{Loss, NodeFate, PodPolicy, Reason, Surge};
+use drainplan_model::cluster::{Claim, Node, Pdb, Pod, PodPhase};
+
 use super::explainer::Explainer;
 use super::facts::moves::{self, Need, Owners};
 use super::judgement::{Treatment, Wait};
 use super::losses::{self, PodLoss};
-use crate::api::words::list;
-use crate::api::{Loss, NodeFate, PodPolicy, Reason, Surge};
 use crate::budget;
-use crate::cluster::{Claim, Node, Pdb, Pod, PodPhase};
 
 /// Returns the rules for the pods on a node that somebody else drains, and may delete. That drainer decides about emptyDir volumes, but
 /// knows nothing about other data.

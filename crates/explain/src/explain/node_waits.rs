@@ -1,13 +1,13 @@
 //! Waits that follow from the other pods of a node, or from earlier evictions. One pod alone does not show them.
 
+use drainplan_model::api::{Message, Outlook, Reason, Remedy, RemedyKind, compose};
+use drainplan_model::cluster::{Cluster, Pdb, Pod};
 use jiff::Timestamp;
 
 use super::facts::{owners, unready};
 use super::judgement::{Explanation, Wait};
 use super::messages;
 use super::rules::{self, SKIP};
-use crate::api::{Message, Outlook, Reason, Remedy, RemedyKind, compose};
-use crate::cluster::{Cluster, Pdb, Pod};
 
 fn wait(
     cluster: &Cluster,

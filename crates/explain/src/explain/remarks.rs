@@ -1,11 +1,12 @@
 //! A sentence about a pod that does not wait: why it would be evicted, or is left alone.
 
+use drainplan_model::cluster::{Cluster, Pod, System};
+
 use super::judgement::{Judgement, Treatment};
 use super::losses::has_controller;
 use super::messages;
 use super::rules::{DRAIN_LABEL, is_of_custom_daemon_set};
 use crate::budget::Cause;
-use crate::cluster::{Cluster, Pod, System};
 
 /// Returns one sentence about a pod that does not wait.
 pub fn remark(cluster: &Cluster, pod: &Pod, judgement: &Judgement) -> String {

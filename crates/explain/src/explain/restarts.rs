@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::words::list;
+use drainplan_model::api::{Loss, NodeFate, PodPolicy};
+use drainplan_model::cluster::{Pdb, Pod, RestartPolicy, Text, Workload};
 use jiff::Timestamp;
 
 use super::explainer::Explainer;
@@ -10,9 +13,6 @@ use super::facts::owners;
 use super::facts::restarts::{self, AwaitedSibling, Quorum, Restart};
 use super::judgement::Treatment;
 use super::losses::{self, PodLoss};
-use crate::api::words::list;
-use crate::api::{Loss, NodeFate, PodPolicy};
-use crate::cluster::{Pdb, Pod, RestartPolicy, Text, Workload};
 use crate::scheduler::is_tied_to;
 
 impl Explainer<'_> {

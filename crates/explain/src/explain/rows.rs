@@ -12,9 +12,8 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::RemedyKind;
 use serde::Deserialize;
-
-use crate::api::RemedyKind;
 
 /// The content of the file.
 pub const FILE: &str = include_str!("../../../../e2e/reasons.yaml");

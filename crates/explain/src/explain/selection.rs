@@ -1,7 +1,7 @@
 //! Which entries of `spec.pods.rules` apply to a pod.
 
-use crate::api::{PodPolicy, PodRequirement, PodRule, PodSelector, names};
-use crate::cluster::{Cluster, Operator, Pod, Text};
+use drainplan_model::api::{PodPolicy, PodRequirement, PodRule, PodSelector, names};
+use drainplan_model::cluster::{Cluster, Operator, Pod, Text};
 
 /// Returns the first rule that matches a pod, among those that pass a test.
 pub fn first_rule<'p>(

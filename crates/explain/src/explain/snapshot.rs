@@ -1,10 +1,10 @@
 //! The input of all rules.
 
+use drainplan_model::cluster::Cluster;
 use jiff::Timestamp;
 
 use super::clock::Clock;
 use super::judgement::Thresholds;
-use crate::cluster::Cluster;
 use crate::memory::{Anomaly, Memory};
 
 /// The cluster at one instant, and what the controller remembers.

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_model::api::PodPolicy;
+use drainplan_model::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
+
 use super::explainer::Explainer;
 use super::judgement::{Judgement, Treatment, Wait};
 use super::rules::expects_operator;
-use crate::api::PodPolicy;
-use crate::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
 use crate::scheduler::is_tied_to;
 
 impl<'a> Explainer<'a> {

@@ -2,10 +2,9 @@
 //!
 //! A healthy cluster leaves such a state within moments. One that lasts is reported.
 
+use drainplan_model::cluster::{BudgetKey, Text};
 use foldhash::HashMap;
 use jiff::Timestamp;
-
-use crate::cluster::{BudgetKey, Text};
 
 /// A state that should not last. A changed state counts as a new one, because some controller is working on it.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]

@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_model::api::after;
+use drainplan_model::cluster::{Cluster, Node, Pod, PodKey, Text};
 use jiff::{SignedDuration, Timestamp};
-
-use crate::api::after;
-use crate::cluster::{Cluster, Node, Pod, PodKey, Text};
 
 /// How often the move of the same pod may fail.
 const MAX_FAILURES: u8 = 3;

@@ -2,11 +2,10 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{CheckResult, after};
+use drainplan_model::cluster::Placement;
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
-
-use crate::api::{CheckResult, after};
-use crate::cluster::Placement;
 
 /// A question that no watch answers. Plans that ask the same share the answer.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

@@ -4,10 +4,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_model::api::after;
+use drainplan_model::cluster::{Pod, Text};
 use jiff::{SignedDuration, Timestamp};
-
-use crate::api::after;
-use crate::cluster::{Pod, Text};
 
 /// For how long after its grace period a pod is kept.
 const KEPT: SignedDuration = SignedDuration::from_mins(1);

@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
+use drainplan_model::api::Problem;
+use drainplan_model::cluster::Text;
 use foldhash::HashMap;
 use jiff::Timestamp;
-
-use crate::api::Problem;
-use crate::cluster::Text;
 
 /// How many workloads are remembered.
 const MAX_WORKLOADS: usize = 20_000;

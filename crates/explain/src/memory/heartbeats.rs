@@ -2,9 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
-
-use crate::cluster::Text;
 
 /// What the controller has last read about the members of the control plane.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

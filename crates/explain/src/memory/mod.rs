@@ -17,17 +17,15 @@ pub use anomalies::{Anomaly, FirstSeen};
 pub use attempts::{Attempts, Place, Setback};
 pub use checks::{CheckAnswer, CheckAnswers, CheckQuery, ObjectsQuery, Sample, Template};
 pub use departed::Departed;
+use drainplan_model::cluster::{Cluster, News, Text};
 pub use evictions::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
 pub use expectations::{ExpectedCourse, Saving, Terminations};
+use foldhash::HashMap;
 pub use heartbeats::{Heartbeat, Heartbeats};
+use jiff::{SignedDuration, Timestamp};
 pub use jobs::{JobView, JobViews};
 pub use permissions::{Permission, Permissions, Right};
 pub use watch_gaps::WatchGaps;
-
-use foldhash::HashMap;
-use jiff::{SignedDuration, Timestamp};
-
-use crate::cluster::{Cluster, News, Text};
 
 /// A refused cordon is tried again earlier than this.
 const REFUSED_CORDON_LIMIT: SignedDuration = SignedDuration::from_mins(1);

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::cluster::Text;
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
-
-use crate::cluster::Text;
 
 /// How long a granted permission is valid. A denied one is valid until the next response.
 const GRANTED_LIMIT: SignedDuration = SignedDuration::from_secs(10);

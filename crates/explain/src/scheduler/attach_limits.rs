@@ -6,10 +6,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, Node, Pod, Text};
 use foldhash::{HashMap, HashSet};
 
 use super::reach::{Reach, is_tied_to};
-use crate::cluster::{Cluster, Node, Pod, Text};
 
 const INSTANCE_TYPE: &str = "node.kubernetes.io/instance-type";
 /// Each kind of pods costs a look at all nodes. Further kinds count as beyond the limits.

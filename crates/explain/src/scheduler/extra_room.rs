@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, Node, Pod, PodTerm, Selector, Spread, Text};
+
 use super::growth::may_get_new_node;
 use super::reach::{ANYWHERE, HOSTNAME, Reach};
 use super::replacements::{Search, is_certain};
-use crate::cluster::{Cluster, Node, Pod, PodTerm, Selector, Spread, Text};
 
 /// The room for the replacements of pods that no eviction has freed. No such replacement may preempt a pod.
 pub struct ExtraRoom<'a>(Search<'a>);

@@ -3,10 +3,11 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Node, NodeTerm, Placement, Pod};
+
 use super::load::Load;
 use super::neighbours::{Neighbours, Scene};
 use super::reach::{ANYWHERE, volume_affinities};
-use crate::cluster::{Node, NodeTerm, Placement, Pod};
 
 /// Why a pod does not fit a node. The scheduler checks in this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

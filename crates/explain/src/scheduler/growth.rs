@@ -1,8 +1,9 @@
 //! The nodes that an autoscaler may add for a pod.
 
+use drainplan_model::cluster::{Cluster, Labels, NODE_POOL, Node, Pod, Text};
+
 use super::reach::{Reach, is_tied_to};
 use super::replacements::has_room_when_empty;
-use crate::cluster::{Cluster, Labels, NODE_POOL, Node, Pod, Text};
 
 /// Karpenter gives each of its nodes the labels of these domains, whatever its NodePool says.
 const GENERAL_LABELS: [&str; 2] = ["kubernetes.io/", "topology."];

@@ -1,6 +1,6 @@
 //! What the pods of a node use together.
 
-use crate::cluster::{HostPort, Node, Pod, Resources, Text, value_of};
+use drainplan_model::cluster::{HostPort, Node, Pod, Resources, Text, value_of};
 
 /// The resources that decide which node has the most room (`noderesources: LeastAllocated`).
 const WEIGHED: [&str; 2] = ["cpu", "memory"];

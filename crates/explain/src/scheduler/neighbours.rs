@@ -2,9 +2,8 @@
 
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, Node, Placement, Pod, PodTerm, Spread, Text, ZONE};
 use foldhash::HashMap;
-
-use crate::cluster::{Cluster, Node, Placement, Pod, PodTerm, Spread, Text, ZONE};
 
 /// Pods that are somewhere else than their objects say, by uid: on this node, or on none.
 pub type Moves = HashMap<Text, Option<Text>>;

@@ -3,7 +3,7 @@
 use std::hash::{Hash, Hasher};
 use std::sync::{Arc, LazyLock};
 
-use crate::cluster::{
+use drainplan_model::cluster::{
     Cluster, Node, NodeTerm, Operator, PersistentVolume, Placement, Pod, Selector, Toleration,
 };
 

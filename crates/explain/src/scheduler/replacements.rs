@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, Node, Pod, Text};
 use foldhash::HashMap;
 
 use super::fit::Fit;
@@ -9,7 +10,6 @@ use super::load::Load;
 use super::neighbours::{Moves, Scene};
 use super::reach::{ANYWHERE, Reach};
 use super::unknown::uses_devices;
-use crate::cluster::{Cluster, Node, Pod, Text};
 
 /// Returns those pods whose replacements find no other node, if the pods leave their node in this order.
 ///

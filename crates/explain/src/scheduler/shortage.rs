@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Pod, Text};
+
 use super::fit::Misfit;
-use crate::cluster::{Pod, Text};
 
 /// A pod that may find no node.
 #[derive(Debug, Clone)]

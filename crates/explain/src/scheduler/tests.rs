@@ -1,9 +1,9 @@
 //! Where pods fit. `make scheduler-parity` compares random pods with the real scheduler.
 
+use drainplan_model::cluster::{Cluster, Files, Pod, Unmodelled};
 use serde_json::{Value, json};
 
 use super::*;
-use crate::cluster::{Cluster, Files, Pod, Unmodelled};
 
 fn with(mut object: Value, more: &Value) -> Value {
     json_patch::merge(&mut object, more);
@@ -42,7 +42,7 @@ fn named<'c>(cluster: &'c Cluster, name: &str) -> &'c Pod {
 fn ask<T>(
     spec: &Value,
     others: &[Value],
-    about: impl Fn(&mut Fit<'_>, &crate::cluster::Node, &Load) -> T,
+    about: impl Fn(&mut Fit<'_>, &drainplan_model::cluster::Node, &Load) -> T,
 ) -> [T; 2] {
     let (cluster, moves) = (cluster(&[others, &[pod("shop/web-new", spec)]].concat()), Moves::default());
     let mut fit =
@@ -221,8 +221,11 @@ fn names_what_it_does_not_know() {
         (source("remote", "ephemeral"), None),
     ] {
         let mut cluster = cluster(&[&volumes[..], &[pod("shop/web", &with(on("a"), &spec))]].concat());
-        let allocatable = crate::cluster::Resources::new([("example.com/plugin".into(), 1000)]);
-        cluster.apply_node(crate::cluster::Node { allocatable, ..(**cluster.node("a").unwrap()).clone() });
+        let allocatable = drainplan_model::cluster::Resources::new([("example.com/plugin".into(), 1000)]);
+        cluster.apply_node(drainplan_model::cluster::Node {
+            allocatable,
+            ..(**cluster.node("a").unwrap()).clone()
+        });
         assert_eq!(unmodelled(&cluster, named(&cluster, "web")), expected, "{spec}");
     }
 }
@@ -246,7 +249,7 @@ fn a_label_or_an_annotation_makes_a_gang() {
     ] {
         let pod = json!({"metadata": metadata, "spec": {"schedulerName": scheduler}});
         assert_eq!(
-            crate::cluster::placement_of(&pod.to_string()).unwrap().unmodelled,
+            drainplan_model::cluster::placement_of(&pod.to_string()).unwrap().unmodelled,
             Some(Unmodelled::Group)
         );
     }
@@ -254,7 +257,7 @@ fn a_label_or_an_annotation_makes_a_gang() {
 
 #[test]
 fn a_pod_holds_its_old_requests_until_it_has_shrunk() {
-    use crate::cluster::{ObjectEvent, ObjectKind, WireObject};
+    use drainplan_model::cluster::{ObjectEvent, ObjectKind, WireObject};
     let mut cluster = Cluster::new();
     for (held, expected) in [("3", 3000), ("1", 1000)] {
         let pod = json!({"metadata": {"namespace": "shop", "name": "web", "uid": "1", "generation": 2},

@@ -1,7 +1,8 @@
 //! What the real scheduler checks for a pod, and this model does not.
 
+use drainplan_model::cluster::{Cluster, Node, Pod, PodKey, Unmodelled};
+
 use super::reach::{allow_only, is_tied_to};
-use crate::cluster::{Cluster, Node, Pod, PodKey, Unmodelled};
 
 /// Returns the first thing that decides about the next node of a pod, and that is not known here.
 ///

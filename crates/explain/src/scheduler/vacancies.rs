@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, Node, Placement, Pod, Resources, Text};
 use foldhash::{HashMap, HashSet};
 
 use super::fit::{Fit, Misfit};
@@ -12,7 +13,6 @@ use super::reach::{ANYWHERE, Reach};
 use super::replacements::is_certain;
 use super::shortage::{Lack, Room, Shortage};
 use super::unknown::uses_devices;
-use crate::cluster::{Cluster, Node, Placement, Pod, Resources, Text};
 
 /// Checking a pod against other orders of arrival costs a look at each node and at each pod that moves. There are so many looks.
 const MAX_LOOKS: usize = 100_000;

@@ -65,6 +65,10 @@ pub use event_reasons::EventReason;
 pub use history::{LastRun, LongestWait, PlanPhase, ReportedProblem};
 pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
+use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::{
+    CustomResourceDefinition, JSON, JSONSchemaProps, JSONSchemaPropsOrArray,
+};
+use kube::CustomResourceExt as _;
 pub use maintenance_state::MaintenanceState;
 pub use maintenance_status::{
     BrokenNode, CanaryPhase, MaintainedNode, MaintenanceStatus, NewNodes, NodeUpdate, PlanWarning,
@@ -106,11 +110,6 @@ pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_lin
 pub use window::{Exclusion, OnWindowEnd, Repeat, Window};
 #[doc(hidden)]
 pub use wording::Wording;
-
-use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::{
-    CustomResourceDefinition, JSON, JSONSchemaProps, JSONSchemaPropsOrArray,
-};
-use kube::CustomResourceExt as _;
 
 /// Returns the `CustomResourceDefinition`.
 ///

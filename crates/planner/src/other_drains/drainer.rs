@@ -1,8 +1,8 @@
 //! What holds a pod for any drainer. The rules of another program are not known, so only those of the API server count.
 
-use crate::api::{Loss, PodPolicy};
-use crate::cluster::Pod;
-use crate::explain::{Judgement, Treatment, Wait};
+use drainplan_explain::explain::{Judgement, Treatment, Wait};
+use drainplan_model::api::{Loss, PodPolicy};
+use drainplan_model::cluster::Pod;
 
 /// The status code of an eviction that the API server accepts.
 const ACCEPTED: u16 = 201;

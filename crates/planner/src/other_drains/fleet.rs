@@ -4,10 +4,10 @@
 
 use std::time::Duration;
 
+use drainplan_model::cluster::{Cluster, ObjectEvent, ObjectKind, PodKey, WireObject};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use crate::cluster::{Cluster, ObjectEvent, ObjectKind, PodKey, WireObject};
 use crate::other_drains::{Stuck, Survey};
 use crate::reconciler::Now;
 

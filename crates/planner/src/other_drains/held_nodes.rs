@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_explain::budget::holds_for_karpenter;
+use drainplan_explain::explain::Explainer;
+use drainplan_model::api::{Outlook, Reason};
+use drainplan_model::cluster::{Cluster, Pdb, Text};
+
 use super::drainer;
-use crate::api::{Outlook, Reason};
-use crate::budget::holds_for_karpenter;
-use crate::cluster::{Cluster, Pdb, Text};
-use crate::explain::Explainer;
 
 /// Returns the nodes that a budget keeps from ever being drained, or from being replaced by Karpenter, whether they are marked or not.
 #[must_use]

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Explainer, Judgement, Treatment, Wait};
+use drainplan_model::api::{after, compose};
+use drainplan_model::cluster::{Cluster, DrainSign, Node, Pod};
 use jiff::SignedDuration;
 
 use super::drainer;
-use crate::api::{after, compose};
-use crate::cluster::{Cluster, DrainSign, Node, Pod};
-use crate::explain::{Explainer, Judgement, Treatment, Wait};
 
 /// A node with a sign of somebody else's drain.
 #[derive(Debug)]

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::Wait;
+use drainplan_model::api::words::{count, plural};
+use drainplan_model::api::{Message, Outlook, Problem, Reason, compose};
+use drainplan_model::cluster::{BudgetKey, DrainSign, Node, Pod, Text};
 use jiff::Timestamp;
 
-use crate::api::words::{count, plural};
-use crate::api::{Message, Outlook, Problem, Reason, compose};
-use crate::cluster::{BudgetKey, DrainSign, Node, Pod, Text};
-use crate::explain::Wait;
 use crate::planner::{PlanEvent, Severity, Subject, Waits, budget_blocks, led_by, message_of_wait};
 
 /// How many pods of one blocker, and their nodes, get an event. A budget may hold a pod on each of 500 cordoned nodes.

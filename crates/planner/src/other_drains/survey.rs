@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::time::Duration;
 
+use drainplan_explain::explain::{Clock, Explainer, Thresholds};
+use drainplan_explain::memory::{Anomaly, Memory};
+use drainplan_model::cluster::{Cluster, OwnerRef, Pod, Text};
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
 use super::marked_node::MarkedNode;
 use super::stuck::{Blocker, Stuck};
-use crate::cluster::{Cluster, OwnerRef, Pod, Text};
-use crate::explain::{Clock, Explainer, Thresholds};
-use crate::memory::{Anomaly, Memory};
 use crate::reconciler::Now;
 
 /// Time between the starts of two rounds.

@@ -1,12 +1,12 @@
 //! What the survey reports about small fleets after some time.
 
+use drainplan_explain::explain::{Clock, Explainer, Thresholds};
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::names;
+use drainplan_model::cluster::{DrainSign, NODE_POOL, ObjectEvent, ObjectKind, WireObject};
 use serde_json::{Value, json};
 
 use super::fleet::{Fleet, cordon, taint};
-use crate::api::names;
-use crate::cluster::{DrainSign, NODE_POOL, ObjectEvent, ObjectKind, WireObject};
-use crate::explain::{Clock, Explainer, Thresholds};
-use crate::memory::Memory;
 
 fn starting() -> Value {
     json!({"status": {"conditions": [{"type": "Ready", "status": "False"}]}})

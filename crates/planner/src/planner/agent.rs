@@ -1,10 +1,11 @@
 //! The decision of the reboot agent. The agent, the simulation and the search of all interleavings share it.
 
+use drainplan_model::api::{DrainPlan, NodePhase, NodeStatus, WaitFor, names};
+use drainplan_model::cluster::{Claim, Cluster, Node, Pod};
+
 use super::maintenance::request::{self, WorkRequest};
 use super::stored::keepers;
 use super::stored::plan_state::has_changed;
-use crate::api::{DrainPlan, NodePhase, NodeStatus, WaitFor, names};
-use crate::cluster::{Claim, Cluster, Node, Pod};
 
 /// Whether a pod belongs to the DaemonSet of the reboot component.
 pub(super) fn is_component(pod: &Pod) -> bool {

@@ -6,6 +6,10 @@ use std::mem::take;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Clock, Explainer};
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::{DrainPlan, DrainPlanSpec, Message, after};
+use drainplan_model::cluster::{BudgetKey, Cluster, Node, Pod, Text};
 use foldhash::{HashMap, HashSet};
 use jiff::{SignedDuration, Timestamp};
 
@@ -23,10 +27,6 @@ use super::maintenance::marks::Unreadable;
 use super::maintenance::record::{Failure, FailureKind, NodeRecord};
 use super::needs::selection::Selections;
 use super::stored::plan_state::{KnownPlan, NodeState};
-use crate::api::{DrainPlan, DrainPlanSpec, Message, after};
-use crate::cluster::{BudgetKey, Cluster, Node, Pod, Text};
-use crate::explain::{Clock, Explainer};
-use crate::memory::Memory;
 
 /// A waiting plan reports a problem that has lasted for so long. A reboot or a new node takes less time.
 const LASTING: jiff::SignedDuration = jiff::SignedDuration::from_mins(10);

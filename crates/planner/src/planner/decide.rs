@@ -3,6 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Clock, FollowUp};
+use drainplan_explain::memory::{Memory, Right};
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::Cluster;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
@@ -25,10 +29,6 @@ use super::report::{counts, status, urgency};
 use super::run::advance::advance;
 use super::run::in_progress;
 use super::stored::plan_state::KnownPlan;
-use crate::api::DrainPlan;
-use crate::cluster::Cluster;
-use crate::explain::{Clock, FollowUp};
-use crate::memory::{Memory, Right};
 
 /// Decides what to do now, for all plans: they share the budgets.
 #[must_use]

@@ -1,10 +1,10 @@
 //! What the patches of pods mean for the next attempts to move them.
 
+use drainplan_explain::memory::Attempts;
+use drainplan_model::api::words::shorten;
 use jiff::Timestamp;
 
 use super::outcome::Failure;
-use crate::api::words::shorten;
-use crate::memory::Attempts;
 use crate::planner::{MoveEnd, MoveStep, PodPatch};
 
 /// How many bytes of a refusal are kept.

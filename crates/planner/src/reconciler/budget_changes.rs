@@ -2,9 +2,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::budget::scales_of;
+use drainplan_model::cluster::{
+    BudgetKey, Cluster, ObjectKind, ObservedObject, OwnerRef, Pdb, PodKey, Scale, Text,
+};
+
 use super::outcome::Outcome;
-use crate::budget::scales_of;
-use crate::cluster::{BudgetKey, Cluster, ObjectKind, ObservedObject, OwnerRef, Pdb, PodKey, Scale, Text};
 
 /// Whether an eviction may be possible now: a budget allows one, or a pod of such a budget has become Ready.
 pub fn allows_eviction(cluster: &Cluster, observed: &ObservedObject) -> bool {
@@ -55,10 +58,10 @@ fn changed_budget<'c>(cluster: &'c Cluster, observed: &ObservedObject) -> Option
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::{ObjectEvent, WireObject};
     use serde_json::json;
 
     use super::*;
-    use crate::cluster::{ObjectEvent, WireObject};
     use crate::planner::Evict;
     use crate::reconciler::EvictionAnswer;
 

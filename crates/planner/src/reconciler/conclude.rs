@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::memory::{JobView, Permission, Right, UnreportedEviction};
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::{self, Scale, Text, WireObject};
 use foldhash::HashSet;
 use jiff::Timestamp;
 use kube::core::Status;
@@ -15,9 +18,6 @@ use super::refusals;
 use super::state::Reconciler;
 use super::status_writes::nodes_with_evictions;
 use super::tasks::Task;
-use crate::api::DrainPlan;
-use crate::cluster::{self, Scale, Text, WireObject};
-use crate::memory::{JobView, Permission, Right, UnreportedEviction};
 use crate::planner::{Evict, NodeChange, left_cordoned};
 
 impl Reconciler {

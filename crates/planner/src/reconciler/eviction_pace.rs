@@ -5,9 +5,8 @@
 
 use std::time::Duration;
 
+use drainplan_model::cluster::{BudgetKey, Text};
 use foldhash::HashMap;
-
-use crate::cluster::{BudgetKey, Text};
 
 /// The limit at the start, the lowest and the highest one.
 const FIRST: usize = 20;

@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
+use drainplan_explain::memory::ExpectedCourse;
+use drainplan_model::cluster::{Cluster, ObjectEvent, ObjectKind, PodKey, Text};
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
-
-use crate::cluster::{Cluster, ObjectEvent, ObjectKind, PodKey, Text};
-use crate::memory::ExpectedCourse;
 
 /// A smaller change of an expected end is not reported, unless it is more than a tenth of the time until then.
 const LEAST_CHANGE: SignedDuration = SignedDuration::from_secs(60);
@@ -53,10 +52,10 @@ pub fn termination(cluster: &Cluster, event: &ObjectEvent, now: Timestamp) -> Op
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::WireObject;
     use serde_json::json;
 
     use super::*;
-    use crate::cluster::WireObject;
 
     /// Returns a running pod with this `deletionTimestamp` and grace period.
     fn deleted(at: i64, grace: i64) -> WireObject {

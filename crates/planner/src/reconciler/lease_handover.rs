@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use crate::cluster::Text;
+use drainplan_model::cluster::Text;
+
 use crate::planner::{Decisions, Request};
 
 /// How long to wait for responses. If they take longer, the lease is not handed over.

@@ -24,33 +24,32 @@ mod tests;
 mod timing;
 mod watch_freshness;
 
+use std::time::Duration;
+
+use budget_changes::{allows_eviction, scales_to_check};
+use drainplan_explain::memory::{ExpectedCourse, FirstSeen, Heartbeats, Memory};
+use drainplan_model::cluster::{self, Claim, Cluster, ObservedObject, OwnerRef, Text};
+use eviction_pace::EvictionPace;
+use foldhash::{HashMap, HashSet};
+use kube::core::ObjectMeta;
+use lease_handover::{Handover, LeaseHandover};
 pub use outcome::{EventBatch, EvictionAnswer, Failure, Now, Outcome};
+use plans::PlansRead;
 pub use plans::{ObservedPlan, PlanChange, PlanStore};
 pub use random::Random;
 pub use refusals::{causes, message};
-pub use state::Reconciler;
-
-use std::time::Duration;
-
-use foldhash::{HashMap, HashSet};
-use kube::core::ObjectMeta;
-
-use crate::cluster::{self, Claim, Cluster, ObservedObject, OwnerRef, Text};
-use crate::memory::{ExpectedCourse, FirstSeen, Heartbeats, Memory};
-use crate::planner::{
-    Cache, Decision, Decisions, Evict, HelperMode, NodeChange, Plans, Request, Settings, StatusWrite,
-    announce, decide,
-};
-use budget_changes::{allows_eviction, scales_to_check};
-use eviction_pace::EvictionPace;
-use lease_handover::{Handover, LeaseHandover};
-use plans::PlansRead;
 use request_tasks::task_of;
 use scale_reads::ScaleReads;
+pub use state::Reconciler;
 use status_writes::{StatusWrites, When, evicted_pods};
 use tasks::{Task, Tasks};
 use timing::{DecisionTimer, TaintRateLimit};
 use watch_freshness::WatchFreshness;
+
+use crate::planner::{
+    Cache, Decision, Decisions, Evict, HelperMode, NodeChange, Plans, Request, Settings, StatusWrite,
+    announce, decide,
+};
 
 impl Reconciler {
     /// Creates a reconciler that knows only this cluster, which is mostly an empty one. The seed spreads the retries.

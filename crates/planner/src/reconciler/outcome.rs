@@ -3,15 +3,15 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::explain::reason_of_answer;
+use drainplan_explain::memory::{CheckAnswer, CheckQuery, JobView, Permission, Right, UnreportedEviction};
+use drainplan_model::api::{DrainPlan, Reason};
+use drainplan_model::cluster::{Scale, Text, WireObject};
 use foldhash::HashSet;
 use jiff::Timestamp;
 use kube::core::Status;
 
 use super::plans::ObservedPlan;
-use crate::api::{DrainPlan, Reason};
-use crate::cluster::{Scale, Text, WireObject};
-use crate::explain::reason_of_answer;
-use crate::memory::{CheckAnswer, CheckQuery, JobView, Permission, Right, UnreportedEviction};
 use crate::planner::{Evict, NodeChange, PlanEvent, PodDeletion, PodPatch};
 
 /// The present, on two clocks.

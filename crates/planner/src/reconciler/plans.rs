@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, PlanPhase};
+use drainplan_model::cluster::is_older_version;
 use foldhash::{HashMap, HashSet};
 use kube::ResourceExt as _;
 use kube::core::ObjectMeta;
 
-use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase};
-use crate::cluster::is_older_version;
 use crate::planner::{Plans, UnreadablePlan};
 
 /// Whether this process has read the plans since it last could not decide.

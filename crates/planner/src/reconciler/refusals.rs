@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
+use drainplan_explain::explain::reason_of_answer;
+use drainplan_explain::memory::{Memory, Refusal, Repeat};
+use drainplan_model::api::{Reason, after};
+use drainplan_model::cluster::{BudgetKey, Cluster, Text, WireObject};
 use jiff::{SignedDuration, Timestamp};
 use kube::core::Status;
 
 use super::outcome::{EvictionAnswer, Failure};
 use super::random::Random;
 use super::tasks::{doubled, jittered};
-use crate::api::{Reason, after};
-use crate::cluster::{BudgetKey, Cluster, Text, WireObject};
-use crate::explain::reason_of_answer;
-use crate::memory::{Memory, Refusal, Repeat};
 use crate::planner::Evict;
 
 /// The first and the longest wait after a refusal.
@@ -162,8 +162,9 @@ pub fn reason(status: &Status) -> Reason {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::PodKey;
+
     use super::*;
-    use crate::cluster::PodKey;
 
     fn eviction() -> Evict {
         Evict {

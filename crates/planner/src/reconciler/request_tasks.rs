@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, Text};
 use kube::core::ObjectMeta;
 
 use super::tasks::Task;
-use crate::cluster::{Cluster, Text};
 use crate::planner::Request;
 
 /// Returns the task of a request, and the version of the object that the request changes. `None` for requests that are queued where

@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
+use drainplan_model::cluster::Text;
 use foldhash::HashMap;
-
-use crate::cluster::Text;
 
 /// How often a scale is read again that a decision waits for.
 const PAUSE: Duration = Duration::from_secs(5);

@@ -1,5 +1,7 @@
 //! What the [`Reconciler`] remembers between two decisions.
 
+use drainplan_explain::memory::Memory;
+use drainplan_model::cluster::{Cluster, Text};
 use foldhash::{HashMap, HashSet};
 
 use super::eviction_pace::EvictionPace;
@@ -11,8 +13,6 @@ use super::status_writes::StatusWrites;
 use super::tasks::Tasks;
 use super::timing::{DecisionTimer, TaintRateLimit};
 use super::watch_freshness::WatchFreshness;
-use crate::cluster::{Cluster, Text};
-use crate::memory::Memory;
 use crate::planner::{Cache, Request, Settings};
 
 /// The bookkeeping of a controller.

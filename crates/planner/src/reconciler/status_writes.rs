@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::api::{DrainPlan, DrainPlanStatus};
+use drainplan_model::cluster::Text;
 use foldhash::{HashMap, HashSet};
 
 use super::plans::PlanStore;
-use crate::api::{DrainPlan, DrainPlanStatus};
-use crate::cluster::Text;
 use crate::planner::{StatusChange, compare_status};
 
 /// The shortest pause between two writes of a status in which no phase has changed.

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::memory::{CheckQuery, Right};
+use drainplan_model::cluster::Text;
 use foldhash::HashMap;
 
 use super::Random;
-use crate::cluster::Text;
-use crate::memory::{CheckQuery, Right};
 
 /// The first and the longest wait after a failure.
 const FIRST_WAIT: Duration = Duration::from_millis(100);

@@ -3,8 +3,9 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
+use drainplan_model::cluster::{Cluster, ObjectKind, ObservedObject};
+
 use super::PlanStore;
-use crate::cluster::{Cluster, ObjectKind, ObservedObject};
 
 /// How long changes are collected before a decision.
 const COALESCE: Duration = Duration::from_millis(1);

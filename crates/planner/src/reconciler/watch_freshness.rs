@@ -6,8 +6,9 @@
 
 use std::time::Duration;
 
-use crate::cluster::{Cluster, ObjectEvent, ObjectKind, OwnerRef, Pod};
-use crate::memory::Memory;
+use drainplan_explain::memory::Memory;
+use drainplan_model::cluster::{Cluster, ObjectEvent, ObjectKind, OwnerRef, Pod};
+
 use crate::planner::Evict;
 
 /// How old the last news of the pod watch may be.

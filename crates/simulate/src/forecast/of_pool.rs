@@ -4,6 +4,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Clock, Explainer, Need, policy_of_helper};
+use drainplan_model::api::{Command, Remedy};
+use drainplan_model::cluster::{BudgetKey, Text};
+use drainplan_planner::planner::{HelpedWorkload, Helper, NO_DELETION_IN_SERVICE, preview_moves, remedies};
+
 use super::answer::objects::PoolProblem;
 use super::answer::plan::span;
 use super::answer::upgrade::{HelpedUpgrade, PoolForecast};
@@ -15,10 +20,6 @@ use super::question::pool::Pool;
 use super::question::providers::Provider;
 use super::trials::evidence::Evidence;
 use super::trials::simulator::{PoolTrials, Simulator};
-use crate::api::{Command, Remedy};
-use crate::cluster::{BudgetKey, Text};
-use crate::explain::{Clock, Explainer, Need, policy_of_helper};
-use crate::planner::{HelpedWorkload, Helper, NO_DELETION_IN_SERVICE, preview_moves, remedies};
 
 /// Returns the forecast of a pool, and how many nodes an autoscaler is expected to add.
 pub fn forecast(

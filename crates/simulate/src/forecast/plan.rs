@@ -6,6 +6,11 @@
 use std::ops::ControlFlow;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use drainplan_explain::memory::{ExpectedCourse, Saving};
+use drainplan_model::api::{
+    DrainPlan, DrainPlanStatus, OnNodeTimeout, PlanWarning, Problem, Reason, WarningReason,
+};
+use drainplan_planner::planner::selects;
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
@@ -18,9 +23,6 @@ use super::question::plan::Question;
 use super::trials::changes::{Summary, Trials, in_fastest_order};
 use super::trials::workers::{OneByOne, Progress, Workers};
 use super::trials::{budgets, pace};
-use crate::api::{DrainPlan, DrainPlanStatus, OnNodeTimeout, PlanWarning, Problem, Reason, WarningReason};
-use crate::memory::{ExpectedCourse, Saving};
-use crate::planner::selects;
 use crate::simulate::{Case, TraceEvent};
 
 /// A plan by name mentions the fastest order if that saves more than this share of its remaining time, and at least so many seconds.

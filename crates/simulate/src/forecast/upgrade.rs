@@ -3,6 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::cluster::Node;
+use drainplan_planner::planner::held_by;
+
 pub use super::answer::objects::{ObjectName, PoolProblem};
 pub use super::answer::upgrade::{
     AssumedUpgrade, Effort, Excuse, HelpedUpgrade, NodeResult, NodeUpgrade, PoolForecast, UpgradeForecast,
@@ -20,9 +24,6 @@ pub use super::question::strategies::{Choice, PoolFileError, PoolSettings, chose
 use super::trials::simulator::Simulator;
 use super::trials::workers::Workers;
 pub use super::words::outline::{Outline, together};
-use crate::api::words::{count, list, plural};
-use crate::cluster::Node;
-use crate::planner::held_by;
 
 /// Why there is no forecast of an upgrade.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

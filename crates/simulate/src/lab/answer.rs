@@ -2,6 +2,7 @@
 
 use std::ops::ControlFlow;
 
+use drainplan_model::cluster::{Cluster, only_plan};
 use kube::ResourceExt;
 use serde::Serialize;
 
@@ -9,7 +10,6 @@ use super::loaded::{Loaded, reduced};
 use super::request::{File, Plan, Request, Want};
 use super::sliders::{self, Slider};
 use super::steps::{Recorder, Step};
-use crate::cluster::{Cluster, only_plan};
 use crate::forecast::upgrade::{self, Changes, Provider, UpgradeForecast, UpgradeQuestion};
 use crate::forecast::{self, Assumptions, Forecast, OneByOne, Question, Verdict, markup, new_plan};
 

@@ -1,13 +1,13 @@
 //! The cluster that the lab answers about.
 
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::{self, Accept, Cluster, Dump, DumpedKind, Files, Notes};
+use drainplan_planner::planner::Settings;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::request::File;
-use crate::api::DrainPlan;
-use crate::cluster::{self, Accept, Cluster, Dump, DumpedKind, Files, Notes};
 use crate::forecast::new_plan;
-use crate::planner::Settings;
 
 /// A cluster, and the plans in it.
 #[derive(Debug, Clone, Default)]

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::{DrainPlanStatus, NodePhase, NodeReason, Outlook, Reason};
 use serde::Serialize;
 
 use super::state::{Budget, PodState, State, phases, waiting};
-use crate::api::{DrainPlanStatus, NodePhase, NodeReason, Outlook, Reason};
 
 /// Something that happens.
 #[derive(Debug, Clone, PartialEq, Serialize)]

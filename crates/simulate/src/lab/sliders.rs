@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::api::ClusterFlags;
+use drainplan_model::cluster::{BudgetKey, Cluster};
 use jiff::Timestamp;
 use serde::Serialize;
 
 use super::request::Change;
-use crate::api::ClusterFlags;
-use crate::cluster::{BudgetKey, Cluster};
 use crate::forecast::upgrade::UpgradeForecast;
 use crate::forecast::{Forecast, Unavailable, patch};
 

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::{DrainPlanStatus, NodePhase, Outlook, Reason, WaitingPod};
+use drainplan_model::cluster;
 use serde::Serialize;
 
-use crate::api::{DrainPlanStatus, NodePhase, Outlook, Reason, WaitingPod};
-use crate::cluster;
 use crate::simulate::World;
 
 /// The state of the cluster.

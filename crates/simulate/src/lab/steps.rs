@@ -2,13 +2,13 @@
 
 use std::ops::ControlFlow;
 
+use drainplan_model::api::DrainPlanStatus;
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 use serde::Serialize;
 
 use super::sentences::{self, Happening};
 use super::state::State;
-use crate::api::DrainPlanStatus;
 use crate::simulate::{TraceEvent, World};
 
 /// What happens so soon after the beginning of a step belongs to it. The first eviction is an exception: it begins a step, so that

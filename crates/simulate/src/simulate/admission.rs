@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::scheduler::{is_local_to, is_predictable, unmodelled};
+use drainplan_model::cluster::{ClosedWebhook, Cluster, Node, Pod, PodKey, Quota, Text, Unmodelled};
+
 use super::case::Doubt;
 use super::components::{Admissions, Refusal};
 use super::state::{Event, WorldState};
-use crate::cluster::{ClosedWebhook, Cluster, Node, Pod, PodKey, Quota, Text, Unmodelled};
-use crate::scheduler::{is_local_to, is_predictable, unmodelled};
 
 /// The longest pause of a controller between two attempts (`workqueue.DefaultTypedControllerRateLimiter`).
 const MAX_BACKOFF: Duration = Duration::from_secs(1000);

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::memory::{CheckAnswer, JobView, Permission};
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::{Pod, Scale, WireObject};
+use drainplan_planner::planner::Request;
+use drainplan_planner::reconciler::ObservedPlan;
 use jiff::Timestamp;
 
 use super::server::Refused;
-use crate::api::DrainPlan;
-use crate::cluster::{Pod, Scale, WireObject};
-use crate::memory::{CheckAnswer, JobView, Permission};
-use crate::planner::Request;
-use crate::reconciler::ObservedPlan;
 
 /// A request of a process.
 #[derive(Debug)]

@@ -3,6 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::memory::Permission;
+use drainplan_model::api::names::FIELD_MANAGER;
+use drainplan_model::api::{DrainPlan, DrainPlanStatus};
+use drainplan_model::cluster::{Object, Pod, Scale};
+use drainplan_planner::planner::{Evict, Request};
+use drainplan_planner::reconciler::{EvictionAnswer, Failure, ObservedPlan, Outcome};
 use jiff::Timestamp;
 use kube::core::ObjectMeta;
 use serde_json::Value;
@@ -14,12 +20,6 @@ use super::server::{self, Refused, unrelated_refusal};
 use super::state::{Event, Origin, WorldState};
 use super::surges;
 use super::trace::TraceEvent;
-use crate::api::names::FIELD_MANAGER;
-use crate::api::{DrainPlan, DrainPlanStatus};
-use crate::cluster::{Object, Pod, Scale};
-use crate::memory::Permission;
-use crate::planner::{Evict, Request};
-use crate::reconciler::{EvictionAnswer, Failure, ObservedPlan, Outcome};
 
 /// The timeout of a request. It is shorter than the real one, so that short scenarios reach it. It ends earlier with the lease.
 const CALL_LIMIT: Duration = Duration::from_secs(5);

@@ -6,13 +6,13 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::memory::Attempts;
+use drainplan_model::cluster::{OwnerRef, Pod, PodKey, Text};
+use drainplan_planner::planner::{Focus, Helper};
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
 use super::setup::{Delay, NodeSetup, Template, WorkloadSetup};
-use crate::cluster::{OwnerRef, Pod, PodKey, Text};
-use crate::memory::Attempts;
-use crate::planner::{Focus, Helper};
 
 /// A workload and its controller.
 #[derive(Debug)]

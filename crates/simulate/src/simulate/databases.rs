@@ -5,11 +5,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::budget;
+use drainplan_model::cluster::{Cluster, Labels, Pdb, Pod};
+
 use super::components::Roles;
 use super::owners::{is_cordoned, lives, role};
 use super::state::WorldState;
-use crate::budget;
-use crate::cluster::{Cluster, Labels, Pdb, Pod};
 
 /// The role of the old primary during a switchover. No budget selects it.
 const DEMOTED: &str = "demoted";

@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::budget::{DELETION_TIMEOUT, recompute};
+use drainplan_model::cluster::{
+    BudgetKey, Operator, OwnerRef, Pdb, PdbStatus, Pod, PodKey, Requirement, Selector, Text,
+};
 use jiff::Timestamp;
 
 use super::setup::BudgetSetup;
 use super::state::{Event, WorldState};
 use super::store::whole_second;
-use crate::budget::{DELETION_TIMEOUT, recompute};
-use crate::cluster::{
-    BudgetKey, Operator, OwnerRef, Pdb, PdbStatus, Pod, PodKey, Requirement, Selector, Text,
-};
 
 /// The shortest wait before a budget is computed again without a change.
 const RECHECK: Duration = Duration::from_millis(10);

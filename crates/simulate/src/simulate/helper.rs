@@ -3,6 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::explain::{Clock, Explainer};
+use drainplan_explain::memory::{Attempts, Memory};
+use drainplan_model::cluster::{Cluster, Object, Text};
+use drainplan_planner::planner::{Focus, Helper, Moves, decide_moves_within};
+use drainplan_planner::reconciler::attempts;
 use jiff::Timestamp;
 
 use super::call::Response;
@@ -10,11 +15,6 @@ use super::components::RunningHelper;
 use super::state::{Event, WorldState};
 use super::store::StoredChange;
 use super::{karpenter, surges};
-use crate::cluster::{Cluster, Object, Text};
-use crate::explain::{Clock, Explainer};
-use crate::memory::{Attempts, Memory};
-use crate::planner::{Focus, Helper, Moves, decide_moves_within};
-use crate::reconciler::attempts;
 
 /// How long it collects changes.
 const REACTION: Duration = Duration::from_secs(1);

@@ -1,8 +1,7 @@
 //! The drains of providers and of Karpenter that would get the same answers again. A refused pod waits for its own PDB.
 
+use drainplan_model::cluster::{BudgetKey, Object, Text};
 use foldhash::{HashMap, HashSet};
-
-use crate::cluster::{BudgetKey, Object, Text};
 
 #[derive(Debug, Default)]
 pub(super) struct IdleDrains {

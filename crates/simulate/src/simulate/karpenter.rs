@@ -8,6 +8,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::api::words::number;
+use drainplan_model::api::{IntOrPercent, after};
+use drainplan_model::cluster::{Karpenter, Machine, Node, NodeBudget, ObjectEvent, Taint, Text};
 use jiff::{SignedDuration, Timestamp};
 
 use super::calls::send_requests;
@@ -22,9 +25,6 @@ use super::store::whole_second;
 use super::{
     karpenter_holds, karpenter_machines, karpenter_pools, machines, maintenance, node_images, scheduler,
 };
-use crate::api::words::number;
-use crate::api::{IntOrPercent, after};
-use crate::cluster::{Karpenter, Machine, Node, NodeBudget, ObjectEvent, Taint, Text};
 
 const POLL: SignedDuration = SignedDuration::from_secs(10);
 /// How soon Karpenter reacts to a change.

@@ -6,13 +6,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::api::after;
+use drainplan_model::cluster::{Node, Pod};
 use jiff::{SignedDuration, Timestamp};
 
 use super::karpenter_state::{Drain, Report};
 use super::machines;
 use super::state::{Event, WorldState};
-use crate::api::after;
-use crate::cluster::{Node, Pod};
 
 /// Karpenter no longer waits for a pod that outlasts its grace period by this time.
 const OVERDUE: SignedDuration = SignedDuration::from_mins(1);

@@ -4,6 +4,12 @@ use std::cell::LazyCell;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::budget::scaled;
+use drainplan_explain::scheduler::{Fit, Load, Misfit, Scene, is_local_to};
+use drainplan_model::cluster::{
+    Amount, Cluster, Node, Pdb, Pod, PodTerm, Resources, Spread, Unmodelled, ZONE,
+};
+use drainplan_planner::planner::{KarpenterHold, karpenter_holds};
 use foldhash::HashMap;
 use jiff::SignedDuration;
 
@@ -11,10 +17,6 @@ use super::case::Doubt;
 use super::karpenter_state::{Hold, KarpenterState, PoolState, Stage, Unplaceable};
 use super::state::WorldState;
 use super::{karpenter_machines, karpenter_pools, node_images, scheduler};
-use crate::budget::scaled;
-use crate::cluster::{Amount, Cluster, Node, Pdb, Pod, PodTerm, Resources, Spread, Unmodelled, ZONE};
-use crate::planner::{KarpenterHold, karpenter_holds};
-use crate::scheduler::{Fit, Load, Misfit, Scene, is_local_to};
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 /// A younger NodeClaim is taken to be initialized in time.

@@ -1,9 +1,10 @@
 //! The machine that Karpenter starts in the place of an old one: its NodePool, its labels and its size.
 
+use drainplan_explain::scheduler::Load;
+use drainplan_model::cluster::{Cluster, Labels, NODE_POOL, Node, NodePool, Operator, Resources, Text, ZONE};
+
 use super::karpenter_state::PoolState;
 use super::{karpenter_pools, node_images};
-use crate::cluster::{Cluster, Labels, NODE_POOL, Node, NodePool, Operator, Resources, Text, ZONE};
-use crate::scheduler::Load;
 
 /// Karpenter knows the labels that begin like this (`apis/v1/labels.go`). Any other label must come from the NodePool.
 const WELL_KNOWN: [&str; 10] = [

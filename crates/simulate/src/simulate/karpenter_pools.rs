@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::after;
+use drainplan_model::cluster::{Cluster, NODE_POOL, Node, NodePool, Text, ZONE};
+use drainplan_planner::planner::PoolBudget;
 use jiff::{SignedDuration, Timestamp};
 
 use super::karpenter_state::{KarpenterState, PoolState};
 use super::state::WorldState;
-use crate::api::after;
-use crate::cluster::{Cluster, NODE_POOL, Node, NodePool, Text, ZONE};
-use crate::planner::PoolBudget;
 
 /// In the best case, a node that has not been Ready for less than this time recovers, or is removed.
 const PASSING: SignedDuration = SignedDuration::from_mins(10);

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::cluster::{Machine, Node, Pod, REMOVAL_TAINTS, Text};
+use drainplan_planner::planner::PoolBudget;
 use foldhash::HashMap;
 use jiff::Timestamp;
 
 use super::setup::Delay;
-use crate::cluster::{Machine, Node, Pod, REMOVAL_TAINTS, Text};
-use crate::planner::PoolBudget;
 
 /// The taint of a node that Karpenter has taken.
 pub(super) const DISRUPTED: &str = REMOVAL_TAINTS[1];

@@ -3,6 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::api::{NodePhase, NodeStatus};
+use drainplan_model::cluster::{JOB_FINALIZER, Node, Pod, PodKey, PodPhase, Running, Taint, Text};
 use jiff::Timestamp;
 
 use super::case::Doubt;
@@ -10,8 +12,6 @@ use super::components::{Kubelet, PodState, PodStep, WorkStep};
 use super::setup::Delay;
 use super::state::{Event, WorldState};
 use super::store::whole_second;
-use crate::api::{NodePhase, NodeStatus};
-use crate::cluster::{JOB_FINALIZER, Node, Pod, PodKey, PodPhase, Running, Taint, Text};
 
 /// The taint of a node whose kubelet does not report.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";

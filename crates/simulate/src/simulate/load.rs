@@ -4,6 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::budget;
+use drainplan_explain::scheduler::is_tied_to;
+use drainplan_model::api::{DrainPlan, NodePhase};
+use drainplan_model::cluster::{
+    BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy, Scale, SingleInstance, System, Text,
+    Unmodelled, Workload, WorkloadKind,
+};
+use drainplan_planner::planner::Settings;
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
@@ -14,14 +22,6 @@ use super::state::{Event, Origin, WorldState};
 use super::store::Store;
 use super::world::World;
 use super::{admission, disruption, maintenance, new_nodes, operators, owners, scheduler, volumes};
-use crate::api::{DrainPlan, NodePhase};
-use crate::budget;
-use crate::cluster::{
-    BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy, Scale, SingleInstance, System, Text,
-    Unmodelled, Workload, WorkloadKind,
-};
-use crate::planner::Settings;
-use crate::scheduler::is_tied_to;
 
 /// A pod that has had no node for this time waits for more than the next attempt of the scheduler.
 const SETTLED: SignedDuration = SignedDuration::from_mins(5);

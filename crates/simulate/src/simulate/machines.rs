@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::budget;
+use drainplan_model::cluster::Pod;
+use drainplan_planner::planner::Evict;
+
 use super::state::WorldState;
 use super::{admission, operators, scheduler, server};
-use crate::budget;
-use crate::cluster::Pod;
-use crate::planner::Evict;
 
 /// Sorts pods into the order of their evictions. An ordered StatefulSet creates a pod again only when those before it are available,
 /// so the highest ordinal first is the best order.

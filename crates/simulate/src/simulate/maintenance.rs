@@ -3,6 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::api::{DrainPlan, NodeReason, NodeStatus, WaitFor, names};
+use drainplan_model::cluster::{Claim, Node, Pod, Text};
+use drainplan_planner::planner::{ListedMaintenance, has_drained_label};
 use kube::ResourceExt as _;
 
 use super::components::{NodeStep, WorkStep};
@@ -10,9 +13,6 @@ use super::kubelet::{comes_back, restart_pod, revive_as, work_later};
 use super::nodes::apply_node_step;
 use super::setup::{Delay, NodeSetup, Work};
 use super::state::{Event, Origin, WorldState};
-use crate::api::{DrainPlan, NodeReason, NodeStatus, WaitFor, names};
-use crate::cluster::{Claim, Node, Pod, Text};
-use crate::planner::{ListedMaintenance, has_drained_label};
 
 /// The maintenance look at a node that has changed.
 pub(super) fn node_changed(world: &mut WorldState, node: &Node) {

@@ -1,6 +1,6 @@
 //! A simulated cluster and clock, with the controller in it. `make fuzz` searches for errors with it.
 //!
-//! The controller runs the same [`crate::planner::decide`] and [`crate::reconciler::Reconciler`] as in production. Around it
+//! The controller runs the same [`drainplan_planner::planner::decide`] and [`drainplan_planner::reconciler::Reconciler`] as in production. Around it
 //! are simple models of the API server, the disruption controller, the controllers that create pods, the scheduler and the
 //! kubelets. A seed and a list of `ScenarioStep`s determine all events, so every simulation can be repeated.
 //!

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::scheduler::{Fit, Load, Scene, new_nodes_for};
+use drainplan_model::cluster::{Node, Pod, Text};
+
 use super::case::Doubt;
 use super::state::{Event, Origin, WorldState};
 use super::{karpenter_machines, karpenter_pools, node_images};
-use crate::cluster::{Node, Pod, Text};
-use crate::scheduler::{Fit, Load, Scene, new_nodes_for};
 
 /// How long a new node takes until it is Ready.
 pub const NEW_NODE: Duration = Duration::from_mins(5);

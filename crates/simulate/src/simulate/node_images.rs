@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, DaemonSet, Node, Placement, Pod, PodPhase, Text};
+
 use super::kubelet::add_kubelet;
 use super::state::WorldState;
 use super::store::whole_second;
-use crate::cluster::{Cluster, DaemonSet, Node, Placement, Pod, PodPhase, Text};
 
 /// Returns the pods that the DaemonSets would create on a new node today, and the static pods of the node that it is like.
 pub(super) fn staying_pods(cluster: &Cluster, model: &Node, new: &Node) -> Vec<Arc<Pod>> {

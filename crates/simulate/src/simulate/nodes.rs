@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::{Capacity, names};
+use drainplan_model::cluster::{Cordon, Node, Text};
+
 use super::components::{NodeStep, WorkStep};
 use super::kubelet::{add_kubelet, go_down};
 use super::setup::{NodeSetup, labels};
 use super::state::WorldState;
 use super::store::whole_second;
-use crate::api::{Capacity, names};
-use crate::cluster::{Cordon, Node, Text};
 
 /// Creates a node with its kubelet.
 pub(super) fn add_node(world: &mut WorldState, setup: &NodeSetup) {

@@ -5,6 +5,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::cluster::{
+    Amount, BudgetKey, Operator, OwnerRef, Pdb, Pod, PodPhase, Requirement, Text,
+};
+use drainplan_planner::planner::Evict;
+
 use super::case::Doubt;
 use super::databases::switch_over;
 use super::disruption::{own_budget, put_budget};
@@ -14,8 +19,6 @@ use super::setup::{BudgetSetup, Delay, MoveStrategy, OperatorSetup};
 use super::state::{Event, Origin, WorldState};
 use super::store::whole_second;
 use super::trace::TraceEvent;
-use crate::cluster::{Amount, BudgetKey, Operator, OwnerRef, Pdb, Pod, PodPhase, Requirement, Text};
-use crate::planner::Evict;
 
 /// Wakes the operator of a workload, if it has one that reacts.
 pub(super) fn wake_operator(world: &mut WorldState, workload: &str) {

@@ -1,8 +1,9 @@
 //! Finds the pods of workloads, and wakes the controllers of workloads.
 
+use drainplan_model::cluster::{Object, Pod};
+
 use super::setup::{MoveStrategy, OwnerKind};
 use super::state::{Event, Origin, WorldState};
-use crate::cluster::{Object, Pod};
 
 /// Returns the value of the label `app` that the pod with the role has.
 pub(super) fn role(workload: &str) -> String {

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
+use drainplan_explain::memory::ExpectedCourse;
+use drainplan_model::cluster::{ObjectKind, PodKey, Text};
+use drainplan_planner::reconciler::{Now, Random, Reconciler};
 use jiff::Timestamp;
 
 use super::store::StoredChange;
-use crate::cluster::{ObjectKind, PodKey, Text};
-use crate::memory::ExpectedCourse;
-use crate::reconciler::{Now, Random, Reconciler};
 
 /// One process of the controller.
 #[derive(Debug)]

@@ -4,15 +4,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::cluster::{Cluster, Pod, PodKey, PodPhase, Text};
+use drainplan_planner::planner::{Decisions, Settings};
+use drainplan_planner::reconciler::Reconciler;
+
 use super::calls::send_requests;
 use super::process::{Process, Stream, Watch};
 use super::process_stop::{LEASE_CHECK_INTERVAL, crash, end_process};
 use super::setup::Span;
 use super::state::{Event, Origin, Reuse, WorldState};
 use super::trace::TraceEvent;
-use crate::cluster::{Cluster, Pod, PodKey, PodPhase, Text};
-use crate::planner::{Decisions, Settings};
-use crate::reconciler::Reconciler;
 
 /// Where a process is started.
 pub enum ProcessPlace {

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::cluster::{BudgetKey, Cluster, Node, Object, Pdb, Pod, PodPhase, RestartPolicy, Text};
+use drainplan_planner::planner::{Focus, Helper};
 use jiff::Timestamp;
 
 use super::case::{Doubt, Doubts};
@@ -14,8 +16,6 @@ use super::setup::Delay;
 use super::store::StoredChange;
 use super::world::{World, concerns_controllers, handle, react_to};
 use super::{admission, helper, karpenter, karpenter_holds, node_images};
-use crate::cluster::{BudgetKey, Cluster, Node, Object, Pdb, Pod, PodPhase, RestartPolicy, Text};
-use crate::planner::{Focus, Helper};
 
 impl World {
     /// Changes the image of a NodePool whose budget allows so many nodes at once. Exactly these nodes have then drifted.

@@ -3,6 +3,9 @@
 use std::mem::take;
 use std::sync::Arc;
 
+use drainplan_model::api::after;
+use drainplan_model::cluster::{BudgetKey, Cluster, Pdb, Pod, Workload};
+use drainplan_planner::planner::Settings;
 use jiff::{SignedDuration, Timestamp};
 
 use super::case::Case;
@@ -13,9 +16,6 @@ use super::state::{Origin, WorldState};
 use super::store::Touched;
 use super::world::{World, react};
 use super::{disruption, operators, owners, scheduler};
-use crate::api::after;
-use crate::cluster::{BudgetKey, Cluster, Pdb, Pod, Workload};
-use crate::planner::Settings;
 
 /// The time in which the disruption controller brings all budgets up to date.
 const SETTLING: SignedDuration = SignedDuration::from_secs(1);

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::scheduler::{Load, Rank};
+use drainplan_model::cluster::{Node, Pod, Resources, Text};
 use foldhash::HashMap;
 
 use super::karpenter_state::DISRUPTED;
-use crate::cluster::{Node, Pod, Resources, Text};
-use crate::scheduler::{Load, Rank};
 
 /// The resources of which a full pool has run out.
 const SCARCE: [&str; 2] = ["cpu", "memory"];
@@ -151,8 +151,9 @@ fn may_use_closed(pod: &Pod) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::Placement;
+
     use super::*;
-    use crate::cluster::Placement;
 
     fn cpus(count: i64) -> Resources {
         Resources::new([("cpu".into(), count * 1000)])

@@ -1,15 +1,15 @@
-//! The scheduler. It puts pods where [`crate::scheduler`] lets them fit, and acts with a delay.
+//! The scheduler. It puts pods where [`drainplan_explain::scheduler`] lets them fit, and acts with a delay.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
 
+use drainplan_explain::scheduler::{Fit, Misfit, Scene};
+use drainplan_model::cluster::{Placement, Pod, PodKey, Text};
 use foldhash::HashSet;
 
 use super::owners::remove_pod;
 use super::state::{Event, Origin, WorldState};
 use super::{admission, new_nodes};
-use crate::cluster::{Placement, Pod, PodKey, Text};
-use crate::scheduler::{Fit, Misfit, Scene};
 
 /// On how many nodes room is sought in advance. The scheduler itself tries all.
 const ROOMIEST: usize = 100;

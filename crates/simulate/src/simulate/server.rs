@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::budget::{self, Cause};
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, names};
+use drainplan_model::cluster::{PodKey, Scale};
+use drainplan_planner::planner::Evict;
+use jiff::Timestamp;
 use kube::core::response::{StatusCause, StatusDetails};
 use kube::core::{ObjectMeta, Status};
 use serde_json::Value;
 
 use super::store::{Store, whole_second};
-use crate::api::{DrainPlan, DrainPlanStatus, names};
-use crate::budget::{self, Cause};
-use crate::cluster::{PodKey, Scale};
-use crate::planner::Evict;
-use jiff::Timestamp;
 
 /// The API server's refusal of a request.
 pub type Refused = Box<Status>;

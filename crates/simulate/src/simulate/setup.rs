@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use drainplan_model::cluster::{Amount, Labels, Resources, UnhealthyPolicy};
+
 use super::case::Extremes;
-use crate::cluster::{Amount, Labels, Resources, UnhealthyPolicy};
 
 /// The time from a cause to its effect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

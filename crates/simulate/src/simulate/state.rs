@@ -5,6 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::memory::Permission;
+use drainplan_explain::scheduler::Moves;
+use drainplan_model::cluster::{BudgetKey, OwnerRef, Pdb, Pod, PodKey, Text};
+use drainplan_planner::planner::Settings;
+use drainplan_planner::reconciler::{Now, Random};
 use foldhash::{HashMap, HashSet};
 use jiff::{SignedDuration, Timestamp};
 
@@ -17,11 +22,6 @@ use super::room::Room;
 use super::setup::{Delay, MaintenanceSetup, OperatorSetup, Span, Template, Timing};
 use super::store::Store;
 use super::trace::TraceEvent;
-use crate::cluster::{BudgetKey, OwnerRef, Pdb, Pod, PodKey, Text};
-use crate::memory::Permission;
-use crate::planner::Settings;
-use crate::reconciler::{Now, Random};
-use crate::scheduler::Moves;
 
 /// An event to come.
 #[derive(Debug)]

@@ -3,14 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use foldhash::HashSet;
-use jiff::Timestamp;
-
-use crate::api::{DrainPlan, names};
-use crate::cluster::{
+use drainplan_model::api::{DrainPlan, names};
+use drainplan_model::cluster::{
     BudgetKey, Cluster, DaemonSet, Deletion, Job, Labels, Namespace, Node, Object, Pdb, Pod, PodKey,
     PodPhase, Text, VolumeAttachment, Workload,
 };
+use foldhash::HashSet;
+use jiff::Timestamp;
 
 /// A change of an object, as watches report it.
 #[derive(Debug, Clone)]
@@ -310,7 +309,7 @@ impl Store {
         attachments
     }
     /// Stores the scale of an owner that is not watched.
-    pub fn put_scale(&mut self, owner: &Text, scale: crate::cluster::Scale) {
+    pub fn put_scale(&mut self, owner: &Text, scale: drainplan_model::cluster::Scale) {
         self.written += 1;
         self.cluster.record_scale(owner.clone(), scale);
     }

@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::Quorum;
+use drainplan_explain::memory::Permission;
+use drainplan_model::cluster::Pod;
+use drainplan_planner::planner::{PodDeletion, PodPatch};
+
 use super::call::Response;
 use super::server::{refused, unrelated_refusal};
 use super::state::WorldState;
 use super::trace::TraceEvent;
-use crate::cluster::Pod;
-use crate::explain::Quorum;
-use crate::memory::Permission;
-use crate::planner::{PodDeletion, PodPatch};
 
 /// Carries out a patch of the controller.
 pub(super) fn carry_out(world: &mut WorldState, process: usize, patch: Box<PodPatch>) -> Response {

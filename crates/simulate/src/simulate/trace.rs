@@ -2,12 +2,11 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{DrainPlan, JobStatus};
+use drainplan_model::cluster::{BudgetKey, Node, Pod, Text};
+use drainplan_planner::planner::{Decisions, Evict, NodeChange, PodPatch};
+use drainplan_planner::reconciler::Now;
 use jiff::Timestamp;
-
-use crate::api::{DrainPlan, JobStatus};
-use crate::cluster::{BudgetKey, Node, Pod, Text};
-use crate::planner::{Decisions, Evict, NodeChange, PodPatch};
-use crate::reconciler::Now;
 
 /// Something that was decided, sent or done.
 #[derive(Debug, Clone)]

@@ -4,8 +4,9 @@
 
 use std::time::Duration;
 
+use drainplan_model::cluster::{Cluster, Pod, Text, VolumeAttachment, VolumeUsers};
+
 use super::state::{Event, WorldState};
-use crate::cluster::{Cluster, Pod, Text, VolumeAttachment, VolumeUsers};
 
 /// How long it takes from the end of a pod until its volume is detached.
 const DETACH: Duration = Duration::from_secs(5);

@@ -3,6 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::cluster::{Object, ObjectEvent, ObjectKind};
+use drainplan_planner::reconciler::{ObservedPlan, PlanChange};
 use jiff::Timestamp;
 
 use super::calls::send_requests;
@@ -11,8 +13,6 @@ use super::owners::owner_objects;
 use super::process::{Message, Stream, Watch};
 use super::state::{Event, WorldState, within};
 use super::store::StoredChange;
-use crate::cluster::{Object, ObjectEvent, ObjectKind};
-use crate::reconciler::{ObservedPlan, PlanChange};
 
 /// How many delivered events can be repeated.
 const REPEATABLE: usize = 8;

@@ -4,6 +4,14 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::api::names;
+use drainplan_model::cluster::{
+    DaemonSet, Job, LocalKind, LocalVolume, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase,
+    PodTerm, Protection, Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration,
+    Workload, WorkloadKind,
+};
+use jiff::Timestamp;
+
 use super::admission;
 use super::case::Doubt;
 use super::components::{Owner, PodState, Roles, Seen};
@@ -13,13 +21,6 @@ use super::owners::{is_migrated, remove_pod, role};
 use super::setup::{MoveStrategy, OwnerKind, Template, WorkloadSetup, cpus, labels};
 use super::state::{Event, WorldState};
 use super::store::whole_second;
-use crate::api::names;
-use crate::cluster::{
-    DaemonSet, Job, LocalKind, LocalVolume, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase,
-    PodTerm, Protection, Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration,
-    Workload, WorkloadKind,
-};
-use jiff::Timestamp;
 
 /// Creates a workload. Its controller creates the pods.
 pub(super) fn add_workload(world: &mut WorldState, setup: WorkloadSetup) {
@@ -367,7 +368,7 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         startup_limit: 0,
         startup_delay: 0,
         running: Running::default(),
-        pre_stop: crate::cluster::PreStop::None,
+        pre_stop: drainplan_model::cluster::PreStop::None,
         index_failures: 0,
         grace_seconds: u32::try_from(template.grace_seconds).unwrap_or(0),
         owner: owner.reference.clone(),
@@ -384,7 +385,7 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         moving: None,
         claims: (0..template.claims).map(|number| format!("data-{number}-{name}").into()).collect(),
         ephemeral_claims: 0,
-        specified: crate::cluster::Specified::default(),
+        specified: drainplan_model::cluster::Specified::default(),
         local_volumes: local_volumes(&template),
         restart_policy: if is_job { RestartPolicy::Never } else { RestartPolicy::Always },
         trouble: None,

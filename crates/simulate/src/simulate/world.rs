@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Object, Pod};
+use drainplan_planner::planner::{Helper, Settings};
 use jiff::Timestamp;
 
 use super::components::PodStep;
@@ -17,8 +19,6 @@ use super::{
     admission, calls, disruption, helper, karpenter, kubelet, maintenance, nodes, operators, owners,
     process_start, process_stop, scheduler, volumes, watches, workloads,
 };
-use crate::cluster::{Object, Pod};
-use crate::planner::{Helper, Settings};
 
 /// A simulated cluster with the controller in it.
 #[derive(Debug)]

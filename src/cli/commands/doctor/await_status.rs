@@ -3,18 +3,18 @@
 use std::time::Duration;
 
 use anyhow::bail;
+use drainplan_explain::budget::{self, Numbers};
+use drainplan_model::cluster::{BudgetKey, Cluster, Pdb};
 use jiff::Timestamp;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::{Api, ResourceExt as _};
 use tokio::time::Instant;
 
 use super::fix::Fix;
-use crate::budget::{self, Numbers};
 use crate::cli::args::Scope;
 use crate::cli::read::live::Live;
 use crate::cli::read::request_errors::sentence;
 use crate::cli::terminal::output::warn;
-use crate::cluster::{BudgetKey, Cluster, Pdb};
 use crate::controller::transport::connection::url_path::segment;
 
 /// How long the disruption controller may take to compute a changed budget, and how often it is asked.

@@ -6,20 +6,20 @@ use std::io::{self, Write as _};
 use std::path::Path;
 
 use anyhow::{Context as _, bail, ensure};
+use drainplan_model::api::names::COMMAND_FIELD_MANAGER;
+use drainplan_model::api::visible_line;
+use drainplan_model::cluster::BudgetKey;
+use drainplan_model::cluster::{Accept, Notes, manifests};
 use jiff::Timestamp;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::Api;
 use kube::api::{Patch, PatchParams};
 use serde_json::{Value, json};
 
-use crate::api::names::COMMAND_FIELD_MANAGER;
-use crate::api::visible_line;
 use crate::cli::read::live::Live;
 use crate::cli::read::manifests::{Budgets, key};
 use crate::cli::read::source;
 use crate::cli::terminal::output::{Outcome, warn};
-use crate::cluster::BudgetKey;
-use crate::cluster::{Accept, Notes, manifests};
 use crate::controller::transport::connection::url_path::segment;
 
 /// The annotation of a kept budget that has the merge patch of `doctor --fix`.

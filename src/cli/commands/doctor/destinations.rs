@@ -6,10 +6,10 @@
 use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
 
+use drainplan_model::cluster::Manifest;
 use serde_json::{Value, json};
 
 use crate::cli::read::object_fields::{kind, set_namespace, text};
-use crate::cluster::Manifest;
 
 struct Destination {
     namespace: String,

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use anyhow::ensure;
+use drainplan_model::cluster::{Manifest, Notes};
 
 use crate::cli::read::manifests::{self, has_pods};
 use crate::cli::read::object_fields::kind;
 use crate::cli::read::object_fields::text;
-use crate::cluster::{Manifest, Notes};
 
 /// How many objects all environments may have together. Shared objects count for each of them.
 const MAX_OBJECTS: usize = 500_000;

@@ -3,6 +3,9 @@
 use std::collections::BTreeMap;
 
 use anyhow::bail;
+use drainplan_model::api::shell_word;
+use drainplan_model::api::words::list;
+use drainplan_model::cluster::{BudgetKey, Cluster};
 use jiff::Timestamp;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::Api;
@@ -13,13 +16,10 @@ use super::present_blockers::Present;
 use super::providers;
 use super::repairs::{self, Diagnosis};
 use super::report::DoctorReport;
-use crate::api::shell_word;
-use crate::api::words::list;
 use crate::cli::args::{Global, Scope};
 use crate::cli::read::live::Live;
 use crate::cli::read::manifests::{self, Budgets};
 use crate::cli::read::request_errors;
-use crate::cluster::{BudgetKey, Cluster};
 use crate::controller::transport::connection::url_path::segment;
 
 /// The budgets at one instant, and their problems that block drains.

@@ -3,6 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Context as _;
+use drainplan_model::api::names::COMMAND_FIELD_MANAGER;
+use drainplan_model::api::{Finding, shell_word, visible_line};
+use drainplan_model::cluster::BudgetKey;
+use drainplan_simulate::forecast::upgrade::ObjectName;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::Api;
 use kube::api::{Patch, PatchParams};
@@ -11,15 +15,11 @@ use serde_json::{Value, json};
 use super::examination::Examination;
 use super::repairs::Diagnosis;
 use super::{backup, report};
-use crate::api::names::COMMAND_FIELD_MANAGER;
-use crate::api::{Finding, shell_word, visible_line};
 use crate::cli::args::{Doctor, Global};
 use crate::cli::read::accepted::Accepted;
 use crate::cli::read::live::Live;
 use crate::cli::terminal::output::{self, say_on_stderr};
-use crate::cluster::BudgetKey;
 use crate::controller::transport::connection::url_path::segment;
-use crate::forecast::upgrade::ObjectName;
 
 /// An annotation that a budget has for a moment.
 const COMPUTE_AGAIN: &str = "drainplan.dev/compute-again";

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use drainplan_model::cluster::{Manifest, Notes, adapted_manifests};
+use drainplan_simulate::forecast::Workers;
 use serde_json::Value;
 
 use super::destinations::Destinations;
@@ -16,8 +18,6 @@ use crate::cli::read::{bundle, folders, source};
 use crate::cli::steps::threads::Threads;
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table;
-use crate::cluster::{Manifest, Notes, adapted_manifests};
-use crate::forecast::Workers;
 
 /// The content of the files.
 #[derive(Default)]

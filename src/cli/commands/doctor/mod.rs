@@ -19,15 +19,15 @@ mod variables;
 mod versions;
 
 use anyhow::ensure;
+use drainplan_model::cluster::{Cluster, ObjectKind};
+use examination::Examination;
+use fix::Fix;
 use jiff::Timestamp;
 
 use crate::cli::args::{Doctor, Global, Scope};
 use crate::cli::read::accepted::Accepted;
 use crate::cli::read::live::Live;
 use crate::cli::terminal::output::{Outcome, say_on_stderr};
-use crate::cluster::{Cluster, ObjectKind};
-use examination::Examination;
-use fix::Fix;
 
 pub async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
     let accepted = &Accepted::read(arguments.ignore.as_deref())?;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use anyhow::ensure;
 use drainplan_model::cluster::Dump;
+use drainplan_model::cluster::{Files, Manifest};
 
 use super::examination::Examination;
 use super::report::DoctorReport;
@@ -12,7 +13,6 @@ use crate::cli::args::{Global, Scope};
 use crate::cli::read::dumped;
 use crate::cli::read::manifests;
 use crate::cli::terminal::output::warn;
-use crate::cluster::{Files, Manifest};
 
 /// Returns the report, if all objects are from one file that `dump` has written.
 pub fn report(global: &Global, objects: &[Manifest]) -> anyhow::Result<Option<DoctorReport>> {

@@ -4,6 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use anyhow::ensure;
+use drainplan_explain::budget;
+use drainplan_explain::explain::BudgetProblem;
+use drainplan_model::api::{Finding, Reason, shell_word, visible_line};
+use drainplan_model::cluster::{
+    BudgetKey, Cluster, Dump, Labels, Manifest, Notes, Operator, OwnerRef, Pdb, Text,
+};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -13,8 +19,6 @@ use super::present_blockers::{Present, Statement};
 use super::repairs::{self, Diagnosis, Note};
 use super::report::DoctorReport;
 use super::{of_dump, operators, pre_stop, providers};
-use crate::api::{Finding, Reason, shell_word, visible_line};
-use crate::budget;
 use crate::cli::args::{Doctor, Global};
 use crate::cli::read::accepted::Accepted;
 use crate::cli::read::manifests::{self, Budgets, WorkloadName};
@@ -23,8 +27,6 @@ use crate::cli::read::source;
 use crate::cli::terminal::output::{Outcome, warn};
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table;
-use crate::cluster::{BudgetKey, Cluster, Dump, Labels, Manifest, Notes, Operator, OwnerRef, Pdb, Text};
-use crate::explain::BudgetProblem;
 
 /// Why a budget is not checked if a number of pods is a variable without a default.
 const VARIABLE_UNKNOWN: &str = "VariableUnknown";

@@ -1,10 +1,11 @@
 //! The PDBs that operators will write for the custom resources in files, as far as the table of systems knows their rules.
 
+use drainplan_explain::explain::BudgetProblem;
+use drainplan_model::api::{Finding, visible_line};
+use drainplan_model::cluster::{BudgetKey, Manifest, SingleInstance, System};
+
 use super::repairs::Diagnosis;
-use crate::api::{Finding, visible_line};
 use crate::cli::read::manifests::{self, Budgets};
-use crate::cluster::{BudgetKey, Manifest, SingleInstance, System};
-use crate::explain::BudgetProblem;
 
 /// Returns those that never allow an eviction, each with the file of its resource. A dump has the PDB itself among the `written` ones.
 pub fn blocking_budgets<'m>(objects: &[&'m Manifest], written: &Budgets) -> Vec<(Diagnosis, &'m str)> {

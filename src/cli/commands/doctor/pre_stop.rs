@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_model::cluster::{Cluster, Labels, Manifest, Pod, PreStop, Selector, SelectorIndex};
 use k8s_openapi::api::core::v1::Service;
 use kube::api::ListParams;
 use kube::{Api, ResourceExt as _};
@@ -15,7 +16,6 @@ use crate::cli::read::live::Live;
 use crate::cli::read::object_fields;
 use crate::cli::read::request_errors;
 use crate::cli::terminal::output::warn;
-use crate::cluster::{Cluster, Labels, Manifest, Pod, PreStop, Selector, SelectorIndex};
 use crate::controller::transport::connection::url_path::segment;
 
 /// A workload that may lose requests in a drain. It blocks nothing. Scripts read its JSON, so its keys stay.

@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::budget;
+use drainplan_explain::explain::{Clock, Explainer, Wait};
+use drainplan_explain::memory::Attempts;
+use drainplan_model::api::{
+    Command, Finding, Loss, Message, Outlook, PodAction, PodPolicy, PodRule, Reason, RemedyKind, Unbudgeted,
+};
+use drainplan_model::cluster::{Cluster, ObjectKind, Pdb, Pod, PodKey, System};
+use drainplan_planner::planner::{cause_of_end, decide_moves, extra_replica};
 use jiff::Timestamp;
 use serde::Serialize;
 
 use super::repairs::Diagnosis;
-use crate::api::{
-    Command, Finding, Loss, Message, Outlook, PodAction, PodPolicy, PodRule, Reason, RemedyKind, Unbudgeted,
-};
-use crate::budget;
-use crate::cluster::{Cluster, ObjectKind, Pdb, Pod, PodKey, System};
-use crate::explain::{Clock, Explainer, Wait};
-use crate::memory::Attempts;
-use crate::planner::{cause_of_end, decide_moves, extra_replica};
 
 /// How many Ready and unready pods of a budget are judged. The others wait for the same reason.
 const MAX_JUDGED: usize = 3;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::words::list;
-use crate::cluster::Cluster;
-use crate::forecast::upgrade::Provider;
+use drainplan_model::api::words::list;
+use drainplan_model::cluster::Cluster;
+use drainplan_simulate::forecast::upgrade::Provider;
 
 /// Returns the sentence that leads to the forecast of an upgrade, if a provider replaces some nodes.
 pub fn hint(cluster: &Cluster) -> Option<String> {

@@ -5,15 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Display, Formatter};
 use std::sync::Arc;
 
+use drainplan_explain::budget;
+use drainplan_explain::explain::{BudgetProblem, Clock, Explainer};
+use drainplan_model::api::Finding;
 use drainplan_model::cluster::GitManager;
+use drainplan_model::cluster::{BudgetKey, Cluster, ObjectEvent, ObjectKind, Pdb, Pod, Text, WireObject};
 use jiff::Timestamp;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
-
-use crate::api::Finding;
-use crate::budget;
-use crate::cluster::{BudgetKey, Cluster, ObjectEvent, ObjectKind, Pdb, Pod, Text, WireObject};
-use crate::explain::{BudgetProblem, Clock, Explainer};
 
 /// The fields of a spec that a repair may change.
 const FIELDS: [&str; 4] = ["maxUnavailable", "minAvailable", "selector", "unhealthyPodEvictionPolicy"];

@@ -2,21 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+pub use drainplan_model::api::words::count;
+use drainplan_model::api::{ClusterFlags, Message, Remedy, kubectl_object, shell_word, visible_line};
+use drainplan_model::cluster::BudgetKey;
+use drainplan_simulate::forecast::upgrade::ObjectName;
 use serde::Serialize;
 use serde_json::Value;
 
 use super::pre_stop::Unpaused;
 use super::present_blockers::{Present, Statement};
 use super::repairs::{Diagnosis, Note};
-pub use crate::api::words::count;
-use crate::api::{ClusterFlags, Message, Remedy, kubectl_object, shell_word, visible_line};
 use crate::cli::args::{Doctor, Format, Global};
 use crate::cli::read::accepted::Accepted;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
 use crate::cli::terminal::table::{self, Table};
-use crate::cluster::BudgetKey;
-use crate::forecast::upgrade::ObjectName;
 
 /// How many unchecked budgets and unread sources the table names.
 const MAX_UNCHECKED: usize = 10;

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::cluster::ObjectKind;
 use serde_json::{Value, json};
 
 use crate::cli::read::flux_variables::{expand, with_defaults};
 use crate::cli::read::manifests::{has_pods, scaled};
 use crate::cli::read::object_fields::{kind, text};
-use crate::cluster::ObjectKind;
 
 /// The fields of a spec with a number or a percentage of pods.
 const AMOUNTS: [&str; 5] = ["replicas", "minReplicas", "minReplicaCount", "minAvailable", "maxUnavailable"];

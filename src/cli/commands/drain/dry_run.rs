@@ -2,10 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_explain::explain::PodLoss;
+use drainplan_explain::memory::{Memory, Right};
+use drainplan_model::api::{DrainPlanSpec, Outlook, PodPolicy, Problem};
+use drainplan_model::cluster::{Cluster, Pod};
+use drainplan_planner::planner::{Settings, drains_without_room, impact_as_problems};
 use jiff::Timestamp;
 
 use super::losses;
-use crate::api::{DrainPlanSpec, Outlook, PodPolicy, Problem};
 use crate::cli::args::drain::DryRun;
 use crate::cli::args::{Format, Global};
 use crate::cli::read::live::Live;
@@ -15,10 +19,6 @@ use crate::cli::show::{explain_causes, explain_table};
 use crate::cli::steps::try_evictions;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
-use crate::cluster::{Cluster, Pod};
-use crate::explain::PodLoss;
-use crate::memory::{Memory, Right};
-use crate::planner::{Settings, drains_without_room, impact_as_problems};
 
 /// Judges the pods of the nodes. `is_complete` is false if other nodes lack a flag.
 pub async fn run(

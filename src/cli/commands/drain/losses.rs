@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_explain::explain::losses::losses;
+use drainplan_explain::explain::{Clock, Explainer, PodLoss, Treatment};
+use drainplan_model::api::{Loss, PodPolicy};
+use drainplan_model::cluster::{Cluster, Pod};
 use jiff::Timestamp;
 
-use crate::api::{Loss, PodPolicy};
 use crate::cli::terminal::table::names;
-use crate::cluster::{Cluster, Pod};
-use crate::explain::losses::losses;
-use crate::explain::{Clock, Explainer, PodLoss, Treatment};
 
 /// Returns the pods that have to leave a node.
 pub fn leaving<'c>(cluster: &'c Cluster, node: &'c str, policy: &PodPolicy) -> Vec<&'c Pod> {

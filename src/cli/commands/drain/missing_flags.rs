@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Clock, Explainer, Treatment};
+use drainplan_model::api::{Loss, PodPolicy};
+use drainplan_model::cluster::{Cluster, Pod};
 use jiff::Timestamp;
 
-use crate::api::{Loss, PodPolicy};
 use crate::cli::args::drain::Drain;
 use crate::cli::terminal::table::names;
-use crate::cluster::{Cluster, Pod};
-use crate::explain::{Clock, Explainer, Treatment};
 
 /// Returns what is missing for which node.
 pub fn find(

@@ -12,14 +12,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use drainplan_model::api::{DrainPlanSpec, DrainPlanStatus, IntOrPercent, names};
+use drainplan_model::cluster::{Claim, ObjectKind};
+use drainplan_planner::planner::{Claimant, CordonedNode};
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Node;
 use kube::api::ListParams;
 use kube::{Api, ResourceExt};
+use outage::{Outage, patience};
+use progress::Progress;
+use result::DrainReport;
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 
-use crate::api::{DrainPlanSpec, DrainPlanStatus, IntOrPercent, names};
 use crate::cli::args::drain::{Drain, DryRun};
 use crate::cli::args::timeout::Timeout;
 use crate::cli::args::{Format, Global};
@@ -28,15 +33,10 @@ use crate::cli::read::{controller_lease, node_names};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Outcome, say, warn};
 use crate::cli::terminal::screen::{Screen, Spinner};
-use crate::cluster::{Claim, ObjectKind};
 use crate::controller::command::{Command, DrainEvent, on_interrupt};
 use crate::controller::process::health::Health;
 use crate::controller::transport::call::SLOW_ANSWER;
 use crate::controller::transport::connection::url_path::segment;
-use crate::planner::{Claimant, CordonedNode};
-use outage::{Outage, patience};
-use progress::Progress;
-use result::DrainReport;
 
 /// How often waiting pods are looked at again, and the live view is renewed.
 const TICK: Duration = Duration::from_millis(250);
@@ -74,7 +74,10 @@ pub async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Outcome> 
     }
     let refused = missing_flags::find(command.cluster(), &nodes, arguments, &policy);
     for (node, problem) in &refused {
-        eprintln!("error: {}", crate::api::visible_line(&format!("node {node} is not touched: {problem}")));
+        eprintln!(
+            "error: {}",
+            drainplan_model::api::visible_line(&format!("node {node} is not touched: {problem}"))
+        );
     }
     let is_cordoned = |name: &&String| {
         let node = command.cluster().node(name);
@@ -144,7 +147,7 @@ pub async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Outcome> 
 fn earlier_cordon(claimant: Claimant<'_>, cluster_flags: &str) -> String {
     let name = &claimant.node.name;
     let why = CordonedNode::of(claimant.node)
-        .map_or_default(|node| format!(" ({})", crate::api::visible_line(&node.message)));
+        .map_or_default(|node| format!(" ({})", drainplan_model::api::visible_line(&node.message)));
     if claimant.may_uncordon() {
         format!("node/{name} was cordoned before{why}, and is uncordoned if this drain succeeds\n")
     } else {

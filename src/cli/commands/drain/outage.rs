@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use drainplan_model::api::{DrainPlanStatus, NodePhase};
 use jiff::Timestamp;
 use tokio::time::Instant;
 
-use crate::api::{DrainPlanStatus, NodePhase};
 use crate::cli::args::timeout::Timeout;
 use crate::controller::process::health::{Health, MAX_VIEW_AGE};
 
@@ -54,10 +54,10 @@ impl Outage {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::api::NodeStatus;
     use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
     use super::*;
-    use crate::api::NodeStatus;
 
     /// Returns after how many seconds a drain ends, and why. `failing` names the watch that fails in each second.
     async fn end(timeout: &str, failing: impl Fn(i64) -> Option<&'static str>) -> Option<(i64, String)> {

@@ -1,12 +1,12 @@
 //! The plan that does what the flags say.
 
-use jiff::Timestamp;
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::{ObjectMeta, Time};
-
-use crate::api::{
+use drainplan_model::api::{
     AfterDrain, DrainPlan, DrainPlanSpec, IntOrPercent, Loss, Nodes, OnNodeTimeout, Pace, PlanDuration,
     PodAction, PodPolicy, PodRule, Then, Timeouts, WhenBlocked,
 };
+use jiff::Timestamp;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::{ObjectMeta, Time};
+
 use crate::cli::args::drain::Drain;
 use crate::controller::command::new_uid;
 

@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use drainplan_model::api::{DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, PodPolicy};
+use drainplan_model::cluster::PodKey;
 use jiff::Timestamp;
 
-use crate::api::{DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, PodPolicy};
 use crate::cli::show::frame::Subject;
 use crate::cli::show::problem_lines::Waits;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::warn;
 use crate::cli::terminal::screen::Screen;
-use crate::cluster::PodKey;
 use crate::controller::command::DrainEvent;
 
 /// What was printed so far.

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_model::api::{DrainPlanStatus, NodePhase, NodeStatus};
 use futures::{StreamExt as _, stream};
 use k8s_openapi::api::core::v1::Node;
 use kube::Api;
 use serde::Serialize;
 
-use crate::api::{DrainPlanStatus, NodePhase, NodeStatus};
 use crate::cli::args::Global;
 use crate::cli::terminal::output::{Exit, Outcome};
 

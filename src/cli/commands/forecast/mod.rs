@@ -8,10 +8,17 @@ pub mod upgrade;
 use std::path::PathBuf;
 
 use anyhow::{anyhow, bail, ensure};
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::{self, Accept, Cluster, Manifest, Notes, only_plan};
+use drainplan_planner::planner::{Calendar, Settings};
+use drainplan_simulate::forecast::upgrade::{Changes as UpgradeChanges, UpgradeQuestion};
+use drainplan_simulate::forecast::{
+    Assumptions, Forecast, Progress, Question, Verdict, forecast_on, lay_over, new_plan, page,
+};
 use jiff::Timestamp;
 use kube::ResourceExt as _;
+use text::{advice, first_answer};
 
-use crate::api::DrainPlan;
 use crate::cli::args::{self, Format, Global};
 use crate::cli::read::plans::Known;
 use crate::cli::read::source::{self, DUMP, Source};
@@ -23,13 +30,6 @@ use crate::cli::steps::threads::Threads;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, say, warn};
 use crate::cli::terminal::screen::Spinner;
-use crate::cluster::{self, Accept, Cluster, Manifest, Notes, only_plan};
-use crate::forecast::upgrade::{Changes as UpgradeChanges, UpgradeQuestion};
-use crate::forecast::{
-    Assumptions, Forecast, Progress, Question, Verdict, forecast_on, lay_over, new_plan, page,
-};
-use crate::planner::{Calendar, Settings};
-use text::{advice, first_answer};
 
 /// The name of a plan from flags.
 const NAMELESS: &str = "new-plan";

@@ -1,15 +1,15 @@
 //! Asks the API server whether it would accept manifests. Nothing is changed.
 
 use anyhow::{Context as _, bail};
+use drainplan_model::api::names::COMMAND_FIELD_MANAGER;
+use drainplan_model::cluster::Manifest;
 use kube::api::{DynamicObject, Patch, PatchParams, ValidationDirective};
 use kube::core::GroupVersionKind;
 use kube::discovery::{self, Scope};
 use kube::{Api, ResourceExt as _};
 use serde::Deserialize as _;
 
-use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::cli::read::live::Live;
-use crate::cluster::Manifest;
 use crate::controller::transport::connection::url_path::{is_api_version, segment};
 
 /// The name of the objects in question, so that existing ones do not matter.

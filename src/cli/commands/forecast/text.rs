@@ -1,12 +1,12 @@
 //! The text of `kubectl drainplan forecast`.
 
+use drainplan_model::api::words::{MAX_NAMES, count};
+use drainplan_model::api::{PlanWarning, Wording, visible_line};
+use drainplan_simulate::forecast::{Forecast, NodeForecast, Verdict, span};
 use jiff::Timestamp;
 
-use crate::api::words::{MAX_NAMES, count};
-use crate::api::{PlanWarning, Wording, visible_line};
 use crate::cli::show::problems::Pen;
 use crate::cli::terminal::table::{self, Table, paragraph};
-use crate::forecast::{Forecast, NodeForecast, Verdict, span};
 
 /// How many nodes the table shows.
 const MAX_NODES: usize = 100;

@@ -2,10 +2,17 @@
 
 use anyhow::{anyhow, bail, ensure};
 use console::Style;
+use drainplan_model::api::Problem;
+use drainplan_model::api::words::MAX_NAMES;
+use drainplan_model::cluster::{Cluster, FileError};
+use drainplan_planner::planner::selects;
+use drainplan_simulate::forecast::upgrade::{
+    NoUpgradeForecast, Outline, PoolProblem, PoolSettings, Provider, UpgradeForecast, UpgradeQuestion,
+    forecast, read_pools, together,
+};
+use drainplan_simulate::forecast::{NotChecked, Progress, markup, page_with};
 use jiff::Timestamp;
 
-use crate::api::Problem;
-use crate::api::words::MAX_NAMES;
 use crate::cli::args::{self, Format, Global};
 use crate::cli::read::accepted::Accepted;
 use crate::cli::read::source::{self, whole_name};
@@ -15,13 +22,6 @@ use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table::{Table, paragraph};
-use crate::cluster::{Cluster, FileError};
-use crate::forecast::upgrade::{
-    NoUpgradeForecast, Outline, PoolProblem, PoolSettings, Provider, UpgradeForecast, UpgradeQuestion,
-    forecast, read_pools, together,
-};
-use crate::forecast::{NotChecked, Progress, markup, page_with};
-use crate::planner::selects;
 
 /// How many problems the text has without `--all`.
 const MAX_PROBLEMS: usize = 10;

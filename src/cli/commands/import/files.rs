@@ -3,19 +3,19 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use drainplan_model::api::words::list;
 use drainplan_model::cluster::Dump;
+use drainplan_model::cluster::{Accept, Notes, manifests, read_text};
 use serde_json::Value;
 
 use super::chart::{self, Release};
 use super::find::{Kured, among};
 use super::release::{self, Document};
-use crate::api::words::list;
 use crate::cli::args::Global;
 use crate::cli::read::kustomize::{self, LocalPart};
 use crate::cli::read::object_fields::kind;
 use crate::cli::read::{folders, source};
 use crate::cli::terminal::output::warn;
-use crate::cluster::{Accept, Notes, manifests, read_text};
 
 /// The words of the command, for the hints that render a folder.
 const COMMAND: &str = "import kured";

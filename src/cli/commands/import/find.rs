@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context as _, Result, ensure};
+use drainplan_model::cluster;
 use k8s_openapi::api::apps::v1::DaemonSet;
 use k8s_openapi::api::core::v1::{ConfigMap, Container, Node, PodSpec, Secret};
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind, ListParams, ObjectMeta, TypeMeta};
@@ -13,7 +14,6 @@ use serde_json::{Value, json};
 use crate::cli::args::Global;
 use crate::cli::read::live::Live;
 use crate::cli::read::object_fields::{kind, text};
-use crate::cluster;
 
 /// A Secret or a ConfigMap in the namespace of kured.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -237,7 +237,7 @@ fn only(all: Vec<DaemonSet>, namespace: Option<&str>, name: Option<&str>) -> Res
     ensure!(
         found.len() < 2,
         "several DaemonSets run kured: {}. The chart has one plan, so choose one with import kured NAME -n NAMESPACE",
-        crate::api::words::list(&found.iter().map(Kured::key).collect::<Vec<_>>())
+        drainplan_model::api::words::list(&found.iter().map(Kured::key).collect::<Vec<_>>())
     );
     Ok(found.pop())
 }

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
 
 use anyhow::{Context as _, Result, ensure};
+use drainplan_model::cluster::is_kured;
 use jiff::SignedDuration;
 
 use super::find::{Kured, Store, key_of};
 use crate::cli::read::flux_variables::with_defaults;
-use crate::cluster::is_kured;
 
 /// The flags that take no separate value.
 const SWITCHES: [&str; 4] =

@@ -21,8 +21,8 @@ mod values;
 mod window;
 
 use anyhow::Context as _;
+use drainplan_model::api::visible;
 
-use crate::api::visible;
 use crate::cli::args::{Format, Global, import};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};

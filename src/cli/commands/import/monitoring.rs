@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::words::list;
 use serde_json::{Value, json};
 
 use super::find::Kured;
 use super::values::Values;
-use crate::api::words::list;
 
 const METRIC: &str = "kured_reboot_required";
 const OUR_METRIC: &str = r#"group by (node) (drainplan_node_need_timestamp_seconds{work="Reboot"})"#;

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::api::words::list;
+use drainplan_model::cluster;
 use k8s_openapi::api::core::v1::{Node, PodSpec, Taint};
 use kube::ResourceExt as _;
 use serde_json::{Value, json};
 
 use super::find::Kured;
 use super::values::Values;
-use crate::api::words::list;
-use crate::cluster;
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 

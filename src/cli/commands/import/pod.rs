@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use drainplan_model::api::words::list;
 use k8s_openapi::api::core::v1::VolumeMount;
 
 use super::find::Kured;
@@ -9,7 +10,6 @@ use super::flags::Flags;
 use super::sentinel;
 use super::values::Values;
 use super::window::LOCAL_TIME;
-use crate::api::words::list;
 
 /// These only tune kured's own process. `window` reads the time zone.
 const HARMLESS_VARIABLES: [&str; 5] = ["TZ", "GOMAXPROCS", "GOMEMLIMIT", "GOGC", "GODEBUG"];

@@ -6,12 +6,12 @@
 use std::path::Path;
 
 use anyhow::{Result, ensure};
+use drainplan_model::api::words::list;
+use drainplan_model::cluster::yaml_documents;
 use serde_json::{Value, json};
 
 use super::chart::{Release, are_values};
-use crate::api::words::list;
 use crate::cli::read::object_fields::{kind, text};
-use crate::cluster::yaml_documents;
 
 /// No list of values is longer.
 const MAX_INDEX: usize = 100;

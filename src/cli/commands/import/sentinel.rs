@@ -3,12 +3,12 @@
 use std::path::Path;
 
 use anyhow::{Context as _, Result, bail};
+use drainplan_model::api::shell_word;
+use drainplan_model::api::words::list;
 
 use super::find::Kured;
 use super::flags::{Flags, invalid};
 use super::values::Values;
-use crate::api::shell_word;
-use crate::api::words::list;
 
 /// SIGRTMIN+5.
 const REBOOT_SIGNAL: u8 = 39;

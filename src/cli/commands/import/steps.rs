@@ -2,6 +2,8 @@
 
 use std::path::PathBuf;
 
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{ClusterFlags, Command, shell_word, visible_line};
 use drainplan_model::cluster::GitManager;
 
 use super::chat::SECRET;
@@ -9,8 +11,6 @@ use super::find::{Kured, Store};
 use super::flags::Origin;
 use super::for_git::EXAMPLE_REGISTRY;
 use super::values::Values;
-use crate::api::words::{count, list, plural};
-use crate::api::{ClusterFlags, Command, shell_word, visible_line};
 use crate::cli::args::import::{self, GitTool};
 use crate::cli::terminal::table::lines_of;
 

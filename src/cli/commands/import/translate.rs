@@ -1,13 +1,13 @@
 //! Turns each flag of kured into values, or into a note.
 
 use anyhow::{Context as _, Result};
+use drainplan_model::api::{names, shell_word};
 use serde_json::{Value, json};
 
 use super::find::Kured;
 use super::flags::{Flags, invalid};
 use super::values::{Values, duration};
 use super::{chat, monitoring, nodes, pod, sentinel, window};
-use crate::api::{names, shell_word};
 use crate::cli::args::label_selector::PodLabels;
 
 /// The flags that are only about kured's own process and lock. Since it uses shoutrrr, kured ignores those for Slack.

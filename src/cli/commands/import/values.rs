@@ -1,10 +1,10 @@
 //! The result of an import: the values of the chart, and what a person must know about them.
 
+use drainplan_model::api::visible_line;
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::flags::Origin;
-use crate::api::visible_line;
 use crate::cli::terminal::table::lines_of;
 
 #[derive(Default, Serialize)]

@@ -4,14 +4,18 @@ mod other_plans;
 mod preview;
 
 use anyhow::{Context as _, bail, ensure};
+use drainplan_model::api::words::{count, list};
+use drainplan_model::api::{DrainPlan, JobStep, names};
+use drainplan_model::cluster::Cluster;
+use drainplan_planner::planner::{Claimant, has_reboot_agent, selects};
+use drainplan_simulate::forecast::{Assumptions, Question, new_plan};
 use jiff::Timestamp;
 use k8s_openapi::api::authentication::v1::SelfSubjectReview;
 use kube::api::PostParams;
 use kube::{Api, ResourceExt as _};
+use preview::Preview;
 use serde_json::json;
 
-use crate::api::words::{count, list};
-use crate::api::{DrainPlan, JobStep, names};
 use crate::cli::args::Global;
 use crate::cli::args::drain::DryRun;
 use crate::cli::args::plan_flags::Reboot;
@@ -23,10 +27,6 @@ use crate::cli::steps::follow;
 use crate::cli::steps::new_plan::{manifest, post};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, confirm, say, warn};
-use crate::cluster::Cluster;
-use crate::forecast::{Assumptions, Question, new_plan};
-use crate::planner::{Claimant, has_reboot_agent, selects};
-use preview::Preview;
 
 const EXISTS: &str = "choose another --name";
 

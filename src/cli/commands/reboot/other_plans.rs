@@ -1,9 +1,9 @@
 //! What holds the other plans for the nodes of a reboot. Most of it does not hold the reboot, so a person should know.
 
+use drainplan_model::api::{DrainPlan, DrainPlanSpec, Message, NodeReason, Problem, compose};
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use crate::api::{DrainPlan, DrainPlanSpec, Message, NodeReason, Problem, compose};
 use crate::cli::read::plans::excluded_until;
 
 /// Says why another plan may not work now, and what that means for the reboot.

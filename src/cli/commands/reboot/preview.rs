@@ -3,21 +3,23 @@
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
-use kube::ResourceExt as _;
-
-use super::other_plans;
-use crate::api::words::{count, list};
-use crate::api::{
+use drainplan_model::api::words::{count, list};
+use drainplan_model::api::{
     Command, DrainPlan, Loss, NodeReason, Problem, Reason, Remedy, RemedyKind, Then, WaitFor, WarningReason,
     Wording, compose,
 };
+use drainplan_model::cluster::{Claim, Node};
+use drainplan_planner::planner::{
+    Claimant, CordonedNode, impact_as_problems, refused_losses, selects, shows,
+};
+use drainplan_simulate::forecast::{self, Forecast, NoForecast, NodeForecast, Question};
+use kube::ResourceExt as _;
+
+use super::other_plans;
 use crate::cli::show::problems::Pen;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::screen::Spinner;
 use crate::cli::terminal::table::paragraph;
-use crate::cluster::{Claim, Node};
-use crate::forecast::{self, Forecast, NoForecast, NodeForecast, Question};
-use crate::planner::{Claimant, CordonedNode, impact_as_problems, refused_losses, selects, shows};
 
 pub struct Preview<'a> {
     question: &'a Question,

@@ -1,14 +1,16 @@
 //! `kubectl drainplan resume --accept`: lists the nodes that hold a plan, asks, and takes them as they are.
 
 use anyhow::{Context as _, bail};
+use drainplan_model::api::words::count;
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, StallReason, names};
+use drainplan_model::cluster;
+use drainplan_planner::planner::Acceptance;
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Node;
 use kube::Api;
 use kube::api::Patch;
 use serde_json::json;
 
-use crate::api::words::count;
-use crate::api::{DrainPlan, DrainPlanStatus, StallReason, names};
 use crate::cli::args::Global;
 use crate::cli::read::live::Live;
 use crate::cli::read::plans;
@@ -17,9 +19,7 @@ use crate::cli::steps::change_plan;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Outcome, confirm, say};
 use crate::cli::terminal::table::{self, paragraph};
-use crate::cluster;
 use crate::controller::transport::connection::url_path::segment;
-use crate::planner::Acceptance;
 
 /// How often a node is read again that somebody else has changed meanwhile.
 const ATTEMPTS: usize = 5;

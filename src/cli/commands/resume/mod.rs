@@ -2,7 +2,8 @@
 
 pub mod accept;
 
-use crate::api::visible_line;
+use drainplan_model::api::visible_line;
+
 use crate::cli::args::Global;
 use crate::cli::steps::change_plan;
 use crate::cli::terminal::output::Outcome;

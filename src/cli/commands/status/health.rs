@@ -1,20 +1,20 @@
 //! Is all well with the controller and the plans? The first part of `kubectl drainplan status` without a name.
 
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem, WarningReason};
+use drainplan_model::cluster::Cluster;
+use drainplan_planner::planner::Unplanned;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 use kube::core::DeserializeGuard;
 use serde::Serialize;
 
 use super::later_plan;
-use crate::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem, WarningReason};
 use crate::cli::read::controller_lease;
 use crate::cli::read::source::Source;
 use crate::cli::show::frame::Subject;
 use crate::cli::show::problems::{Pen, text_of};
 use crate::cli::show::{headline, plan_problems};
 use crate::cli::terminal::layout::Layout;
-use crate::cluster::Cluster;
-use crate::planner::Unplanned;
 
 /// How many plans the text shows, and how many lines of problems: for the worst plan, and for each other one.
 const MAX_PLANS: usize = 20;

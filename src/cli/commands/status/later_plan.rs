@@ -1,10 +1,10 @@
 //! The status of a plan knows only its own runs. A `reboot` by hand and a `retry` are plans of their own, and may be the later news.
 
 use console::Style;
+use drainplan_model::api::{DrainPlan, PlanPhase, WaitFor};
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
-use crate::api::{DrainPlan, PlanPhase, WaitFor};
 use crate::cli::show::headline;
 use crate::cli::show::problems::{Pen, text_of};
 use crate::cli::terminal::layout::Layout;

@@ -7,10 +7,10 @@ mod overview;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use drainplan_model::api::{DrainPlan, PlanPhase, WaitFor};
 use kube::{Api, ResourceExt as _};
 use tokio::time::{Instant, sleep};
 
-use crate::api::{DrainPlan, PlanPhase, WaitFor};
 use crate::cli::args::{Format, Global, Status};
 use crate::cli::read::live::Live;
 use crate::cli::read::source::Source;

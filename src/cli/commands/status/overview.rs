@@ -2,12 +2,19 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_explain::explain::{Clock, Explainer};
+use drainplan_explain::memory::Attempts;
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{Command, DrainPlan, Outlook, PlanPhase, Remedy, shell_word};
+use drainplan_model::cluster::{Claim, Cluster, DrainSign};
+use drainplan_planner::other_drains::{Blocker, MarkedNode, Stuck};
+use drainplan_planner::planner::{CordonedNode, decide_moves, remedies};
+use drainplan_simulate::forecast::span;
+use drainplan_simulate::forecast::upgrade::Provider;
 use jiff::Timestamp;
 use serde::Serialize;
 
 use super::health::Health;
-use crate::api::words::{count, list, plural};
-use crate::api::{Command, DrainPlan, Outlook, PlanPhase, Remedy, shell_word};
 use crate::cli::args::{Global, Scope};
 use crate::cli::read::request_errors;
 use crate::cli::read::source::{DUMP, Source};
@@ -16,13 +23,6 @@ use crate::cli::show::plan_summary::PlanSummary;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, warn};
 use crate::cli::terminal::table::{self, Table, paragraph};
-use crate::cluster::{Claim, Cluster, DrainSign};
-use crate::explain::{Clock, Explainer};
-use crate::forecast::span;
-use crate::forecast::upgrade::Provider;
-use crate::memory::Attempts;
-use crate::other_drains::{Blocker, MarkedNode, Stuck};
-use crate::planner::{CordonedNode, decide_moves, remedies};
 
 /// How many nodes and how many blockers the text shows.
 const MAX_NODES: usize = 20;
@@ -394,11 +394,11 @@ fn to_doctor(layout: &Layout) -> String {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::api::names;
+    use drainplan_planner::other_drains::fleet::{Fleet, cordon, taint};
     use serde_json::json;
 
     use super::*;
-    use crate::api::names;
-    use drainplan_planner::other_drains::fleet::{Fleet, cordon, taint};
 
     #[test]
     fn says_why_a_node_stays_cordoned_without_a_plan() {

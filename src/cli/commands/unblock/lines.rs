@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use console::Style;
+use drainplan_model::api::words::{capitalized, count, list, plural};
+use drainplan_model::api::{Command, Remedy, visible_line};
+use drainplan_planner::planner::{HelpedRestart, HelpedWorkload, remedies};
 
-use crate::api::words::{capitalized, count, list, plural};
-use crate::api::{Command, Remedy, visible_line};
 use crate::cli::show::problems::{Pen, text_of};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::table::padded;
-use crate::planner::{HelpedRestart, HelpedWorkload, remedies};
 
 pub const FOOTER: &str = "No workload or PDB is changed. Press Ctrl-C when the drains have ended.";
 const DISCONNECTED: &str = "The API server does not answer. No move or restart begins or ends until it does, and the extra pods go on serving.";

@@ -6,12 +6,19 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use anyhow::{bail, ensure};
+use drainplan_explain::budget;
+use drainplan_explain::explain::{Clock, Explainer, policy_of_helper};
+use drainplan_explain::memory::Right;
+use drainplan_model::api::words::{count, list};
+use drainplan_model::api::{PlanDuration, Reason};
+use drainplan_model::cluster::{Cluster, Pod, Quota};
+use drainplan_planner::planner::{
+    HelpedWorkload, Helper, HelperMode, MoveStep, Namespaces, preview_moves, workload_name,
+};
 use jiff::{SignedDuration, Timestamp};
+use lines::Told;
 use serde::Serialize;
 
-use crate::api::words::{count, list};
-use crate::api::{PlanDuration, Reason};
-use crate::budget;
 use crate::cli::args::Global;
 use crate::cli::args::unblock::Unblock;
 use crate::cli::read::live::USER_AGENT;
@@ -19,14 +26,7 @@ use crate::cli::read::source::{self, Source};
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome, confirm, say, warn};
 use crate::cli::terminal::screen::{Screen, Spinner};
-use crate::cluster::{Cluster, Pod, Quota};
 use crate::controller::command::unblock::{News, Unblocker};
-use crate::explain::{Clock, Explainer, policy_of_helper};
-use crate::memory::Right;
-use crate::planner::{
-    HelpedWorkload, Helper, HelperMode, MoveStep, Namespaces, preview_moves, workload_name,
-};
-use lines::Told;
 
 /// What the command would do. Scripts read its JSON, so its keys stay.
 #[derive(Serialize)]

@@ -1,10 +1,9 @@
 //! What the leader publishes in the annotations of its Lease: some of its flags, and a problem with its chat.
 
+use drainplan_model::api::words::shorten;
+use drainplan_model::api::{Message, Remedy, names};
+use drainplan_model::cluster::leases::published;
 use k8s_openapi::api::coordination::v1::Lease;
-
-use crate::api::words::shorten;
-use crate::api::{Message, Remedy, names};
-use crate::cluster::leases::published;
 
 /// Maximum length of a text of the Lease, in bytes.
 const TEXT_LIMIT: usize = 300;

@@ -1,12 +1,12 @@
 //! Finds the Leases of controllers, whose namespace and name the command does not know.
 
+use drainplan_model::api::names;
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::Lease;
 use kube::api::ListParams;
 use kube::{Api, Client};
 
 use super::renewal::{LEASE, why_not_running};
-use crate::api::names;
 
 /// The usual namespace of the controller.
 pub const NAMESPACE: &str = "drainplan-system";

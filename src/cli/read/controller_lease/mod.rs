@@ -6,18 +6,18 @@ mod renewal;
 #[cfg(test)]
 mod tests;
 
+pub use annotations::{chat_problem, requires_reboot_plan, version};
+use drainplan_model::api::Message;
+use drainplan_planner::planner::Settings;
+pub use find::read;
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::Lease;
 use kube::Client;
+pub use renewal::why_not_running;
 
-use crate::api::Message;
 use crate::cli::args::Global;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output;
-use crate::planner::Settings;
-pub use annotations::{chat_problem, requires_reboot_plan, version};
-pub use find::read;
-pub use renewal::why_not_running;
 
 /// Warns if no controller seems to run plans.
 pub async fn warn(global: &Global, client: Client) {

@@ -1,11 +1,10 @@
 //! Whether a controller still renews its Lease.
 
+use drainplan_model::api::{Command, Message, Remedy, compose};
+use drainplan_model::cluster::leases::{last_renewed, renewed_at};
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::api::coordination::v1::Lease;
 use kube::ResourceExt as _;
-
-use crate::api::{Command, Message, Remedy, compose};
-use crate::cluster::leases::{last_renewed, renewed_at};
 
 /// The default of `--lease-name`.
 pub const LEASE: &str = "drainplan-controller";

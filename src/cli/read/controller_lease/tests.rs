@@ -1,10 +1,10 @@
+use drainplan_model::api::names;
+use drainplan_model::cluster::leases::published;
 use serde_json::json;
 
 use super::find::{NAMESPACE, trusted};
 use super::renewal::LEASE;
 use super::*;
-use crate::api::names;
-use crate::cluster::leases::published;
 
 #[test]
 fn takes_no_flag_from_the_lease_of_a_tenant() {

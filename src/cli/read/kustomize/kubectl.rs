@@ -6,10 +6,10 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
+use drainplan_model::api::shell_word;
+use drainplan_model::cluster::text_of;
 
 use super::kustomization::{Kustomization, folder_of};
-use crate::api::shell_word;
-use crate::cluster::text_of;
 
 const TIMEOUT: Duration = Duration::from_mins(1);
 /// A proxy that nothing can listen on. The files of transformers may have URLs too.

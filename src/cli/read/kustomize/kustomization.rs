@@ -5,9 +5,8 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use anyhow::bail;
+use drainplan_model::cluster::{read_text, yaml_documents};
 use serde_json::{Map, Value};
-
-use crate::cluster::{read_text, yaml_documents};
 
 const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 /// The fields that change no name, label or number of pods.

@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use drainplan_model::api::shell_word;
+use drainplan_model::cluster::{Accept, Notes, manifests, read_text};
 use serde_json::{Map, Value, json};
 
 use super::kubectl;
 use super::kustomization::{External, Kustomization, edit_paths, folder_of, is_kustomization};
-use crate::api::shell_word;
-use crate::cluster::{Accept, Notes, manifests, read_text};
 
 /// The fields that generate objects, and the kind of these objects.
 const GENERATORS: [(&str, &str); 2] = [("configMapGenerator", "ConfigMap"), ("secretGenerator", "Secret")];

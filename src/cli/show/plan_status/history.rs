@@ -1,9 +1,9 @@
 //! The morning after: how long each node took, and how the last runs ended.
 
+use drainplan_model::api::words::span;
+use drainplan_model::api::{DrainPlanStatus, LongestWait, NodeStatus};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::words::span;
-use crate::api::{DrainPlanStatus, LongestWait, NodeStatus};
 use crate::cli::show::problems::Pen;
 use crate::cli::terminal::table::Table;
 

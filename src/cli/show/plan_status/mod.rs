@@ -3,6 +3,7 @@
 mod history;
 mod tables;
 
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem};
 use kube::ResourceExt as _;
 use serde::Serialize;
 
@@ -10,7 +11,6 @@ use super::frame::Subject;
 use super::headline;
 use super::plan_problems::is_blocked;
 use super::problems::text_of;
-use crate::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem};
 use crate::cli::args::Global;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::output::{Exit, Outcome};

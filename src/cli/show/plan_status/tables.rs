@@ -1,10 +1,11 @@
 //! The tables about the present of a plan: needs, checks, Jobs and waiting pods.
 
-use crate::api::words::span;
-use crate::api::{Command, DrainPlan, DrainPlanStatus, NeedState, Remedy};
+use drainplan_model::api::words::span;
+use drainplan_model::api::{Command, DrainPlan, DrainPlanStatus, NeedState, Remedy};
+use drainplan_planner::planner::remedies;
+
 use crate::cli::show::problems::Pen;
 use crate::cli::terminal::table::{self, Table};
-use crate::planner::remedies;
 
 /// Lists the nodes that need maintenance, or that it keeps out.
 pub fn needs(pen: &Pen<'_>, status: &DrainPlanStatus) -> String {

@@ -2,19 +2,19 @@
 
 mod scene;
 
+use drainplan_model::api::names;
+use drainplan_simulate::simulate::ScenarioStep::{
+    DeletePod, EditPlan, KubeletDies, PodFails, PutBudget, SetFailing, SetLocked, SetNodePodsBroken,
+    SignAgent,
+};
+use drainplan_simulate::simulate::{BudgetSetup, Delay, NodeSetup, OwnerKind, PlanEdit, WorkloadSetup};
+use scene::{OLD, PLAN, Scene, node};
 use serde_json::{Value, json};
 
-use crate::api::names;
 use crate::cli::show::frame::Subject;
 use crate::cli::show::plan_problems::is_blocked;
 use crate::cli::show::plan_status;
 use crate::cli::terminal::layout::Layout;
-use crate::simulate::ScenarioStep::{
-    DeletePod, EditPlan, KubeletDies, PodFails, PutBudget, SetFailing, SetLocked, SetNodePodsBroken,
-    SignAgent,
-};
-use crate::simulate::{BudgetSetup, Delay, NodeSetup, OwnerKind, PlanEdit, WorkloadSetup};
-use scene::{OLD, PLAN, Scene, node};
 
 fn once() -> Value {
     json!({"repeat": null, "windows": null, "nodes": {"when": null}})
@@ -245,7 +245,7 @@ fn the_live_view_fits_any_window() {
 #[test]
 fn the_status_of_an_earlier_controller_is_shown() {
     let stored = include_str!("../../../../e2e/released/feea125/cluster.yaml");
-    let mut files = crate::cluster::Files::default();
+    let mut files = drainplan_model::cluster::Files::default();
     files.add_text("cluster.yaml", stored).unwrap();
     let layout = Layout {
         width: 100,

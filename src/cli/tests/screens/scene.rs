@@ -2,11 +2,15 @@
 
 use std::fmt::Write as _;
 
+use drainplan_model::api::{ClusterFlags, DrainPlan, IntOrPercent, names};
 use drainplan_planner::planner::chat_notices;
+use drainplan_planner::planner::{Audit, Settings};
+use drainplan_simulate::simulate::{
+    BudgetSetup, Delay, NodeSetup, OwnerKind, ScenarioStep, Timing, TraceEvent, WorkloadSetup, World,
+};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use crate::api::{ClusterFlags, DrainPlan, IntOrPercent, names};
 use crate::cli::commands::nodes;
 use crate::cli::show::frame::Subject;
 use crate::cli::show::plan_problems::is_blocked;
@@ -15,10 +19,6 @@ use crate::cli::show::problems::text_of;
 use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::table;
 use crate::controller::{ChatFormat, ChatMessage};
-use crate::planner::{Audit, Settings};
-use crate::simulate::{
-    BudgetSetup, Delay, NodeSetup, OwnerKind, ScenarioStep, Timing, TraceEvent, WorkloadSetup, World,
-};
 
 pub const PLAN: &str = "drainplan-reboot";
 pub const OLD: &str = "6.8.0-1021";

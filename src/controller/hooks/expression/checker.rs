@@ -7,10 +7,10 @@ use cel::common::ast::{
     operators as op,
 };
 use cel::{Context, IdedExpr, Value};
+use drainplan_model::cluster::quantity;
 
 use super::functions;
 use super::types::{self, BOOL, BYTES, DOUBLE, INT, NULL, STRING, TYPE, Type, UINT, list, map, optional};
-use crate::cluster::quantity;
 
 /// The name of the object in an expression.
 pub const VARIABLE: &str = "object";

@@ -4,10 +4,10 @@
 
 use cel::IdedExpr;
 use cel::common::ast::{CallExpr, ComprehensionExpr, EntryExpr, Expr, LiteralValue, operators as op};
+use drainplan_model::api::visible_line;
 
 use super::checker::{Mistake, VARIABLE};
 use super::hidden;
-use crate::api::visible_line;
 use crate::controller::hooks::schema::{ANY, Node, Schema};
 
 /// A place in the object.

@@ -15,9 +15,9 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use cel::{Context, DeclarationError, Env, ExecutionError, IdedExpr, Program, Value};
+use checker::{Mistake, VARIABLE};
 
 use super::schema::Schema;
-use checker::{Mistake, VARIABLE};
 
 /// An expression that is ready to be evaluated.
 pub struct Expression {

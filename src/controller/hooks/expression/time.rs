@@ -7,9 +7,9 @@ use cel::common::traits::{Adder, Comparer, Subtractor, Zeroer};
 use cel::common::types::{CelInt, CelString, DURATION_TYPE, STRING_TYPE, TIMESTAMP_TYPE, Type};
 use cel::common::value::{CowVal, StaticVal, Val};
 use cel::{DeclarationError, Env, ExecutionError};
+use drainplan_model::cluster::go_duration;
 
 use super::functions::no_overload;
-use crate::cluster::go_duration;
 
 const SECOND: i128 = 1_000_000_000;
 /// The years 1 to 9999, as in CEL.

@@ -14,6 +14,8 @@
 use std::pin::pin;
 use std::time::Duration;
 
+use drainplan_model::api::names::CHAT_PROBLEM;
+use drainplan_model::cluster::is_older_version;
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::{Lease, LeaseSpec};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, ObjectMeta};
@@ -23,8 +25,6 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::{Instant, MissedTickBehavior, interval};
 use tracing::{info, warn};
 
-use crate::api::names::CHAT_PROBLEM;
-use crate::cluster::is_older_version;
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
 use crate::controller::runtime::leadership::{self, Leadership, ReleaseHandle};
@@ -372,7 +372,7 @@ impl Elector {
         metadata
             .labels
             .get_or_insert_default()
-            .insert(crate::api::names::CONTROLLER_LEASE.to_owned(), "true".to_owned());
+            .insert(drainplan_model::api::names::CONTROLLER_LEASE.to_owned(), "true".to_owned());
         let annotations = metadata.annotations.get_or_insert_default();
         annotations.extend(self.published.iter().cloned());
         annotations.remove(CHAT_PROBLEM);

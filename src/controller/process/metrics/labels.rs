@@ -1,6 +1,6 @@
 //! Labels with a fixed set of values.
 
-use crate::cluster::ObjectKind;
+use drainplan_model::cluster::ObjectKind;
 
 /// The kind that metrics and health name the watch of plans by.
 pub const PLAN_KIND: &str = "DrainPlan";

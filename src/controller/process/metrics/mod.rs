@@ -10,8 +10,6 @@ mod runs;
 #[cfg(test)]
 mod tests;
 
-pub use labels::{EventResult, EvictionCause, PLAN_KIND, WriteResult, watched_kinds};
-
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -19,8 +17,15 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
+use drainplan_model::api::{DrainPlan, Finding, Reason};
+use drainplan_model::cluster::{BudgetKey, Cluster};
+use drainplan_planner::other_drains::Stuck;
+use drainplan_planner::planner::{CordonedNode, MoveStep, Unplanned, Waits};
 use foldhash::HashMap;
 use http::Method;
+pub use labels::{EventResult, EvictionCause, PLAN_KIND, WriteResult, watched_kinds};
+use plans::PlanSeries;
+pub use plans::drain_durations;
 use prometheus_client::encoding::text;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
@@ -28,13 +33,6 @@ use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::metrics::info::Info;
 use prometheus_client::registry::{Registry, Unit};
-
-use crate::api::{DrainPlan, Finding, Reason};
-use crate::cluster::{BudgetKey, Cluster};
-use crate::other_drains::Stuck;
-use crate::planner::{CordonedNode, MoveStep, Unplanned, Waits};
-use plans::PlanSeries;
-pub use plans::drain_durations;
 
 type Label = [(&'static str, &'static str); 1];
 type Counters = Family<Label, Counter>;

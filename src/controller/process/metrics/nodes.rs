@@ -4,15 +4,14 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
+use drainplan_model::api::{DrainPlan, names};
+use drainplan_model::cluster::{Cluster, Node, Text};
+use drainplan_planner::planner::{Audit, last_success};
 use jiff::Timestamp;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric as _};
 use prometheus_client::metrics::MetricType;
 use prometheus_client::metrics::gauge::ConstGauge;
 use prometheus_client::registry::Unit;
-
-use crate::api::{DrainPlan, names};
-use crate::cluster::{Cluster, Node, Text};
-use crate::planner::{Audit, last_success};
 
 /// How many characters of a version a label has.
 const MAX_VERSION: usize = 48;

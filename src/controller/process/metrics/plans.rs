@@ -9,6 +9,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use drainplan_model::api::{
+    DrainPlan, DrainPlanStatus, Finding, Needs, NodePhase, NodeStatus, Outlook, PlanPhase, Reason,
+    StallReason, WaitingPod, condition, syntax,
+};
+use drainplan_model::cluster::BudgetKey;
+use drainplan_planner::other_drains::{Blocker, Stuck};
+use drainplan_planner::planner::{CordonedNode, Waits};
 use foldhash::HashMap;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
@@ -20,13 +27,6 @@ use prometheus_client::registry::Unit;
 
 use super::nodes::Nodes;
 use super::runs;
-use crate::api::{
-    DrainPlan, DrainPlanStatus, Finding, Needs, NodePhase, NodeStatus, Outlook, PlanPhase, Reason,
-    StallReason, WaitingPod, condition, syntax,
-};
-use crate::cluster::BudgetKey;
-use crate::other_drains::{Blocker, Stuck};
-use crate::planner::{CordonedNode, Waits};
 
 /// Maximum number of budgets that metrics name. A cluster may have any number of them.
 const MAX_BUDGETS: usize = 50;

@@ -4,14 +4,13 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, ProblemReason, ProblemSeverity};
+use drainplan_planner::planner::{Calendar, Open};
 use jiff::Timestamp;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric as _};
 use prometheus_client::metrics::MetricType;
 use prometheus_client::metrics::gauge::ConstGauge;
 use prometheus_client::registry::Unit;
-
-use crate::api::{DrainPlan, DrainPlanStatus, ProblemReason, ProblemSeverity};
-use crate::planner::{Calendar, Open};
 
 /// A plan that has not ended, and does more than a preflight.
 struct Active<'p> {
@@ -59,7 +58,9 @@ fn encode_stages(plans: &[Active<'_>], encoder: &mut DescriptorEncoder<'_>) -> f
     let mut family = encoder.encode_descriptor("node_stage", help, None, MetricType::Gauge)?;
     for plan in plans {
         // Whoever may write a status can write any text there.
-        for node in plan.status.nodes.iter().filter(|node| crate::api::syntax::is_subdomain(&node.name)) {
+        for node in
+            plan.status.nodes.iter().filter(|node| drainplan_model::api::syntax::is_subdomain(&node.name))
+        {
             let Some(stage) = node.known_stage() else { continue };
             let labels = [("node", &*node.name), ("stage", stage.as_str()), ("plan", plan.name)];
             ConstGauge::new(1_i64).encode(family.encode_family(&labels)?)?;

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::api::{DrainPlanStatus, Outlook, Reason};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use super::*;
-use crate::api::{DrainPlanStatus, Outlook, Reason};
 
 mod of_nodes;
 mod page;

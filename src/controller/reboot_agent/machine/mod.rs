@@ -21,11 +21,11 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
-
-use super::shared;
 use rounds::Rounds;
 use system::Linux;
 pub use system::Settings;
+
+use super::shared;
 
 /// The volume that the agent has too.
 const SHARED: &str = "/shared";

@@ -159,8 +159,9 @@ fn teams(message: &ChatMessage) -> Value {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::api::{Command, Message, Problem, Remedy, Wording};
+
     use super::*;
-    use crate::api::{Command, Message, Problem, Remedy, Wording};
 
     fn message(text: &str, problems: usize) -> ChatMessage {
         let cause =

@@ -1,11 +1,12 @@
 //! What a chat message says, line by line: what has happened, the cause, the state of the plan, and the next steps.
 
+use drainplan_model::api::words::{count, shorten};
+use drainplan_model::api::{
+    ClusterFlags, Command, DrainPlan, DrainPlanStatus, Problem, Wording, visible_line,
+};
+use drainplan_planner::planner::Notice;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
-
-use crate::api::words::{count, shorten};
-use crate::api::{ClusterFlags, Command, DrainPlan, DrainPlanStatus, Problem, Wording, visible_line};
-use crate::planner::Notice;
 
 /// The bytes of one text, and those of all problems together. Discord accepts 2,000 characters.
 const MAX_TEXT: usize = 400;

@@ -20,22 +20,22 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use address::{Address, unquoted};
 use anyhow::Context as _;
 use backon::Retryable as _;
+use drainplan_model::api::{DrainPlan, DrainPlanStatus};
 use drainplan_planner::planner::chat_notices;
-use kube::ResourceExt as _;
-use tokio::runtime::Runtime;
-use tokio::sync::{Notify, watch};
-use tracing::subscriber::{NoSubscriber, with_default};
-
-use crate::api::{DrainPlan, DrainPlanStatus};
-use crate::controller::process::metrics::Metrics;
-use address::{Address, unquoted};
 use format::ChatFormat;
+use kube::ResourceExt as _;
 use message::{ChatMessage, Line};
 pub use nodes::NodeMessages;
 use post::Post;
 use queue::{Kind, MAX_QUEUED, Queue};
+use tokio::runtime::Runtime;
+use tokio::sync::{Notify, watch};
+use tracing::subscriber::{NoSubscriber, with_default};
+
+use crate::controller::process::metrics::Metrics;
 
 /// The pauses before further attempts, if the receiver has certainly not shown the message.
 const RETRIES: [Duration; 3] = [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(20)];

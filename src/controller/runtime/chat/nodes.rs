@@ -1,9 +1,9 @@
 //! The optional messages about each node of a plan that reboots.
 
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, WaitFor};
 use drainplan_planner::planner::ListedMaintenance;
 
 use super::message::ChatMessage;
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, WaitFor};
 
 /// The flags for these messages. An empty text sends nothing.
 #[derive(Debug, Clone, Default, clap::Args)]

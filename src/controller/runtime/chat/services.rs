@@ -3,6 +3,7 @@
 //! No error has any part of the URL.
 
 use anyhow::{Context as _, Result, bail, ensure};
+use drainplan_model::api::words::shorten;
 use serde_json::json;
 
 use super::address::{Address, unquoted, with_query};
@@ -10,7 +11,6 @@ use super::format::{ChatFormat, html, markdown, plain};
 use super::generic;
 use super::message::ChatMessage;
 use super::post::Post;
-use crate::api::words::shorten;
 
 const SCHEMES: &str = "the URL must begin with https, http, discord, slack, teams, mattermost, rocketchat, googlechat, telegram, ntfy, \
                        gotify, pushover or generic, and ://";

@@ -1,7 +1,7 @@
+use drainplan_model::api::NodeCounts;
 use serde_json::{Value, json};
 
 use super::*;
-use crate::api::NodeCounts;
 
 #[test]
 fn only_changes_are_worth_a_message() {

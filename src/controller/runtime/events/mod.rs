@@ -13,21 +13,21 @@ mod writer;
 
 use std::time::Duration;
 
+use drainplan_planner::planner::PlanEvent;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
 use futures::{FutureExt as _, StreamExt as _};
 use k8s_openapi::api::core::v1::ObjectReference;
 use kube::Client;
+use queued::QueuedEvent;
+pub use series::{RENEWAL, Series, hash};
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 use tracing::warn;
+use writer::Writer;
 
 use crate::controller::process::metrics::{EventResult, Metrics};
 use crate::controller::transport::rate_limit::RateLimit;
-use crate::planner::PlanEvent;
-use queued::QueuedEvent;
-pub use series::{RENEWAL, Series, hash};
-use writer::Writer;
 
 /// Length of the queue: every node of a large plan may change its phase at once.
 const QUEUE: usize = 1024;

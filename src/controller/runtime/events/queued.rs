@@ -1,14 +1,14 @@
 //! An event that waits to be sent, and the Event object that it becomes.
 
+use drainplan_model::api::visible_line;
+use drainplan_model::api::words::shorten;
+use drainplan_planner::planner::{PlanEvent, Severity};
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::ObjectReference;
 use k8s_openapi::api::events::v1::Event;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, ObjectMeta};
 
 use super::series::Series;
-use crate::api::visible_line;
-use crate::api::words::shorten;
-use crate::planner::{PlanEvent, Severity};
 
 /// `reportingController` of every event.
 const REPORTER: &str = "drainplan.dev/controller";

@@ -1,6 +1,7 @@
+use drainplan_planner::planner::{Severity, Subject};
+
 use super::*;
 use crate::controller::transport::fake::{FakeApi, Mode};
-use crate::planner::{Severity, Subject};
 
 fn plan_event(note: &str) -> (ObjectReference, PlanEvent) {
     let regarding = ObjectReference {

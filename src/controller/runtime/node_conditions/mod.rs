@@ -9,7 +9,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::api::{DrainPlan, Then, names};
+use drainplan_model::cluster::{Claim, Cluster, Node, Text};
 use drainplan_planner::planner::ListedMaintenance;
+use drainplan_planner::planner::{Decision, Request, has_drained_label, has_pending_taint, selects};
+use drainplan_planner::reconciler::{Failure, PlanStore};
 use foldhash::HashMap;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -17,10 +21,6 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
 use super::api_worker::ApiWorker;
-use crate::api::{DrainPlan, Then, names};
-use crate::cluster::{Claim, Cluster, Node, Text};
-use crate::planner::{Decision, Request, has_drained_label, has_pending_taint, selects};
-use crate::reconciler::{Failure, PlanStore};
 
 const PLANNED: &str = "MaintenancePlanned";
 const DRAINING: &str = "DrainInProgress";

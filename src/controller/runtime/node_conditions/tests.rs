@@ -1,9 +1,10 @@
 //! Which conditions a node gets, how often they are written, and how long a finalizer waits for them.
 
+use drainplan_model::cluster::{Labels, ObjectEvent, ObjectKind, Taint, WireObject};
+use drainplan_planner::reconciler::{ObservedPlan, PlanChange};
+
 use super::*;
-use crate::cluster::{Labels, ObjectEvent, ObjectKind, Taint, WireObject};
 use crate::controller::transport::fake::{Connection, FakeApi, Mode};
-use crate::reconciler::{ObservedPlan, PlanChange};
 
 const NOW: Timestamp = Timestamp::constant(1_800_000_000, 0);
 

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::api::visible_line;
 use hyper_util::client::proxy::matcher::Intercept;
 use kube::Config;
 use tokio::task::spawn_blocking;
@@ -13,7 +14,6 @@ use super::kubeconfig::{self, Selection};
 use super::overrides::Overrides;
 use super::proxy::proxy;
 use super::url_password::without_password;
-use crate::api::visible_line;
 
 /// The cluster to connect to, as named by the flags.
 #[derive(Debug, Clone, Default)]

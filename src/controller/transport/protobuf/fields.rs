@@ -1,10 +1,10 @@
 //! The fields of pods that drainplan reads, and their numbers in `generated.proto` of `k8s.io/api` and
 //! `k8s.io/apimachinery`.
 
-use super::message::{Field, Kind, Type};
-
 use Kind::{Inline, List, Map, One};
 use Type::{Bool, Message, Number, Quantity, Text, Time};
+
+use super::message::{Field, Kind, Type};
 
 const fn field(number: u64, name: &'static str, kind: Kind) -> Field {
     Field { number, name, kind }

@@ -12,6 +12,7 @@ mod response;
 
 use std::time::Duration;
 
+use drainplan_model::cluster::WireObject;
 use futures::{Stream, TryStreamExt as _, stream};
 use http::header::{ACCEPT, CONTENT_TYPE};
 use http::{HeaderValue, Request};
@@ -20,10 +21,8 @@ use kube::api::{ListParams, VersionMatch, WatchParams};
 use kube::core::Status;
 use kube::runtime::watcher::{Config, Error, Event, InitialListStrategy, Result};
 use kube::{Api, Client, Resource};
-use tokio::time::timeout;
-
-use crate::cluster::WireObject;
 use response::{Body, Change, List};
+use tokio::time::timeout;
 
 const PROTOBUF: HeaderValue = HeaderValue::from_static("application/vnd.kubernetes.protobuf");
 /// From this minor version on, the API server sends a list object by object. Older ones encode all of it first, which needs
@@ -221,13 +220,13 @@ mod tests {
     use std::collections::VecDeque;
     use std::sync::{Arc, Mutex};
 
+    use drainplan_model::cluster::{Watched, kinds};
     use futures::StreamExt as _;
     use http::Response;
     use tower::service_fn;
 
     use super::response::tests::{event, field, object};
     use super::*;
-    use crate::cluster::{Watched, kinds};
 
     fn pod(name: &str, version: &str) -> Vec<u8> {
         field(1, &[field(1, name.as_bytes()), field(6, version.as_bytes())].concat())

@@ -1,12 +1,12 @@
 //! Properties of the decoder, on random pods with all fields of its table.
 
+use drainplan_model::cluster::{ObjectKind, WireObject};
 use proptest::prelude::*;
 use proptest::strategy::BoxedStrategy;
 use serde_json::{Map, Value, json};
 
 use super::fields::POD;
 use super::message::{Field, Kind, Type, Typed};
-use crate::cluster::{ObjectKind, WireObject};
 
 /// A value as JSON, and the same in protobuf: with the encoding for its tag, and the bytes after that.
 type Both = (Value, u64, Vec<u8>);

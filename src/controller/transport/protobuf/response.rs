@@ -3,6 +3,7 @@
 use std::io::{Error, ErrorKind, Result};
 use std::pin::Pin;
 
+use drainplan_model::cluster::WireObject;
 use futures::io::{AsyncBufRead, AsyncRead, AsyncReadExt as _, Take};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ListMeta;
 use kube::core::Status;
@@ -10,7 +11,6 @@ use serde::Deserialize;
 
 use super::fields;
 use super::message::{Type, Typed, damaged, part};
-use crate::cluster::WireObject;
 
 /// What each object begins with.
 const MAGIC: &[u8] = b"k8s\0";
@@ -145,10 +145,10 @@ async fn read(body: &mut (impl AsyncRead + Unpin), length: u64, buffer: &mut Vec
 
 #[cfg(test)]
 pub mod tests {
+    use drainplan_model::cluster::ObjectKind;
     use futures::{TryStreamExt as _, stream};
 
     use super::*;
-    use crate::cluster::ObjectKind;
 
     /// Encodes a field with a text or a message.
     pub fn field(number: u8, contents: &[u8]) -> Vec<u8> {

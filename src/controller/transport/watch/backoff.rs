@@ -3,9 +3,8 @@
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::time::Duration;
 
+use drainplan_planner::reconciler::Random;
 use tokio::time::Instant;
-
-use crate::reconciler::Random;
 
 /// Waiting times between retries: 0.2 s, 0.4 s, … 4 s, each up to a quarter longer at random. (kube's own backoff may
 /// double a wait at random, which would be too long here.)

@@ -279,13 +279,13 @@ mod tests {
     use std::collections::VecDeque;
     use std::sync::{Arc, Mutex};
 
+    use drainplan_model::api::DrainPlan;
     use futures::stream;
     use kube::core::{DeserializeGuard, Status};
     use kube::runtime::watcher::InitialListStrategy;
     use tokio_util::sync::CancellationToken;
 
     use super::*;
-    use crate::api::DrainPlan;
     use crate::controller::process::metrics::PLAN_KIND;
 
     type Item = watcher::Result<watcher::Event<DeserializeGuard<DrainPlan>>>;

@@ -17,27 +17,27 @@ mod tests;
 
 use std::time::Duration;
 
+use continuity::Continuity;
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::{Kind, ObjectKind, Watched, WireObject, kinds};
+use forwarder::Forwarder;
 use futures::{FutureExt as _, StreamExt as _};
 use kube::core::DeserializeGuard;
 use kube::runtime::watcher;
 use kube::{Api, Client, Resource};
+use objects::Events;
+pub use objects::{object_event, watch};
+pub use reach::Reach;
+pub use requests::{WATCH_SECONDS, client};
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::call::SLOW_ANSWER;
 use super::intermediaries;
 use super::observation::Observation;
-use crate::api::DrainPlan;
-use crate::cluster::{Kind, ObjectKind, Watched, WireObject, kinds};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::{Metrics, PLAN_KIND};
 use crate::controller::process::shutdown::BackgroundTasks;
-use continuity::Continuity;
-use forwarder::Forwarder;
-use objects::Events;
-pub use objects::{object_event, watch};
-pub use reach::Reach;
-pub use requests::{WATCH_SECONDS, client};
 
 /// Length of the queue to the main loop. When the queue is full, the watches wait.
 const QUEUE: usize = 1024;

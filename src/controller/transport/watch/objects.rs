@@ -2,12 +2,12 @@
 
 use std::future::ready;
 
+use drainplan_model::cluster::{Kind, ObjectEvent, ObjectKind, Watched, WireObject};
 use futures::stream::BoxStream;
 use futures::{StreamExt as _, TryStreamExt as _};
 use kube::Api;
 use kube::runtime::watcher::{self, Config, Event};
 
-use crate::cluster::{Kind, ObjectEvent, ObjectKind, Watched, WireObject};
 use crate::controller::transport::protobuf;
 
 /// The events of a watch. It begins with a list.
@@ -54,13 +54,13 @@ pub fn object_event(kind: ObjectKind, event: Event<WireObject>) -> ObjectEvent {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::kinds;
     use http::{Response, header};
     use kube::Client;
     use kube::client::Body;
     use tower::service_fn;
 
     use super::*;
-    use crate::cluster::kinds;
 
     #[tokio::test]
     async fn reads_pods_in_json_from_behind_a_proxy_that_passes_nothing_else() {

@@ -3,6 +3,7 @@
 use std::future::ready;
 use std::time::Duration;
 
+use drainplan_model::cluster::{Watched, WireObject, kinds};
 use futures::{FutureExt as _, StreamExt as _, TryStreamExt as _, stream};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
@@ -14,7 +15,6 @@ use tokio::time::{sleep, timeout};
 
 use super::forwarder::is_forbidden;
 use super::objects::Events;
-use crate::cluster::{Watched, WireObject, kinds};
 use crate::controller::transport::call::SLOW_ANSWER;
 
 /// The first event of a watch comes at most this much later than a list, unless something holds it back.

@@ -113,13 +113,13 @@ fn is_temporary(status: StatusCode) -> bool {
 mod tests {
     use std::sync::{Arc, Mutex};
 
+    use drainplan_model::api::DrainPlan;
     use futures::StreamExt as _;
     use kube::Api;
     use kube::core::DeserializeGuard;
     use kube::runtime::watcher;
 
     use super::*;
-    use crate::api::DrainPlan;
 
     /// Three pages: the second one gets a 429 first, then a broken connection.
     #[tokio::test(start_paused = true)]

@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
+use drainplan_model::cluster::ObjectEvent;
 use futures::{TryStreamExt as _, stream};
 use http::{Request, Response};
 use http_body_util::StreamBody;
@@ -12,7 +13,6 @@ use tower::service_fn;
 
 use super::requests::parameter;
 use super::*;
-use crate::cluster::ObjectEvent;
 
 /// More objects than are listed again after each failure.
 const MANY: usize = 501;

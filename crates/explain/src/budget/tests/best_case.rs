@@ -1,6 +1,6 @@
 //! Required, healthy, and whether the budget can never allow an eviction.
 
-use crate::cluster::{Deletion, WorkloadKind};
+use drainplan_model::cluster::{Deletion, WorkloadKind};
 
 use super::*;
 use crate::budget::{BestCase, best_case};

@@ -1,10 +1,10 @@
 //! The verdict, and how many evictions may be sent.
 
-use crate::cluster::{BudgetKey, Deletion, PodKey, PodPhase};
-use crate::memory::{Evictions, InFlight};
+use drainplan_model::cluster::{BudgetKey, Deletion, PodKey, PodPhase};
 
 use super::*;
 use crate::budget::{Cause, MAX_DISRUPTED_PODS};
+use crate::memory::{Evictions, InFlight};
 
 fn cause(cluster: &Cluster, name: &str) -> (u16, Cause) {
     let verdict = answer(cluster, name);

@@ -7,12 +7,11 @@ mod properties;
 
 use std::sync::Arc;
 
-use jiff::Timestamp;
-
-use crate::cluster::{
+use drainplan_model::cluster::{
     Amount, Cluster, Labels, Namespace, Operator, Ordinals, OwnerRef, Pdb, PdbStatus, Pod, PodPhase,
     Requirement, Scale, Selector, Text, UnhealthyPolicy, Workload, WorkloadKind,
 };
+use jiff::Timestamp;
 
 use super::{BudgetState, Computed, Numbers, Verdict, recompute, state, verdict};
 use crate::memory::Evictions;
@@ -58,7 +57,7 @@ pub fn workload(kind: WorkloadKind, name: &str, replicas: i32, owner: Option<Own
         update_revision: None,
         replica_failure: None,
         ordinals: Ordinals::default(),
-        surge: crate::cluster::Surge::default(),
+        surge: drainplan_model::cluster::Surge::default(),
     }
 }
 
@@ -109,7 +108,7 @@ pub fn stateful_set(replicas: i32, pods: usize) -> Cluster {
 
 /// Changes a pod in place.
 pub fn change(cluster: &mut Cluster, name: &str, edit: impl FnOnce(&mut Pod)) {
-    let key = crate::cluster::PodKey { namespace: "shop".into(), name: name.into() };
+    let key = drainplan_model::cluster::PodKey { namespace: "shop".into(), name: name.into() };
     let mut pod = Pod::clone(cluster.pod(&key).expect("the pod is there"));
     edit(&mut pod);
     cluster.apply_pod(pod);
@@ -150,7 +149,7 @@ pub fn report(cluster: &mut Cluster, mut budget: Pdb) -> Pdb {
 }
 
 pub fn answer(cluster: &Cluster, name: &str) -> Verdict {
-    let key = crate::cluster::PodKey { namespace: "shop".into(), name: name.into() };
+    let key = drainplan_model::cluster::PodKey { namespace: "shop".into(), name: name.into() };
     verdict(cluster, cluster.pod(&key).expect("the pod is there"))
 }
 

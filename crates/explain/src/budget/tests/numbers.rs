@@ -1,6 +1,6 @@
 //! Expected, healthy, desired, allowed.
 
-use crate::cluster::{Cluster, Deletion, OwnerRef, Pdb, PodPhase, Scale, Selector, WorkloadKind};
+use drainplan_model::cluster::{Cluster, Deletion, OwnerRef, Pdb, PodPhase, Scale, Selector, WorkloadKind};
 
 use super::*;
 use crate::budget::{scales_of, scales_wanted, unscaled_pods};

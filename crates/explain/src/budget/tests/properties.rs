@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::cluster::{Deletion, WorkloadKind};
 use proptest::prelude::*;
-
-use crate::cluster::{Deletion, WorkloadKind};
 
 use super::*;
 use crate::budget::Cause;

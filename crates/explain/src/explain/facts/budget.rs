@@ -4,13 +4,13 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, OwnerRef, Pdb, Pod, Scale, Text};
 use jiff::Timestamp;
 
 use super::owners::{self, Owner, Shortage, Surplus};
 use super::unready::Unready;
 use super::{deletions, stateful_sets};
 use crate::budget::{self, BudgetState, Cause, Numbers};
-use crate::cluster::{Cluster, OwnerRef, Pdb, Pod, Scale, Text};
 use crate::explain::judgement::Explanation;
 use crate::explain::snapshot::Snapshot;
 use crate::memory::Anomaly;

@@ -5,10 +5,10 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::api::{Command, Message, Remedy, compose};
+use drainplan_model::cluster::{Cluster, Deletion, JOB_FINALIZER, Node, OUT_OF_SERVICE, Pod, Text};
 use jiff::Timestamp;
 
-use crate::api::{Command, Message, Remedy, compose};
-use crate::cluster::{Cluster, Deletion, JOB_FINALIZER, Node, OUT_OF_SERVICE, Pod, Text};
 use crate::explain::judgement::Thresholds;
 use crate::explain::messages;
 use crate::explain::snapshot::Snapshot;
@@ -179,8 +179,9 @@ pub fn check_kubelet(pod: &Pod) -> String {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::Taint;
+
     use super::*;
-    use crate::cluster::Taint;
     use crate::explain::clock::Clock;
     use crate::memory::Memory;
 

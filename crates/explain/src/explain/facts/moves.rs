@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::words::{count, list};
+use drainplan_model::api::{Loss, NodeFate, after, names};
+use drainplan_model::cluster::{Cluster, Pdb, Pod, PodKey, PodPhase, Selector, Text, Workload};
 use jiff::{SignedDuration, Timestamp};
 
 use super::budget::BudgetDetails;
 use super::{owners, unready};
-use crate::api::words::{count, list};
-use crate::api::{Loss, NodeFate, after, names};
 use crate::budget;
-use crate::cluster::{Cluster, Pdb, Pod, PodKey, PodPhase, Selector, Text, Workload};
 use crate::explain::clock::Clock;
 use crate::explain::losses::losses;
 use crate::explain::messages;

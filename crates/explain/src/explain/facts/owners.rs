@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, OwnerRef, Pdb, Pod, Scale, Text, Workload, WorkloadKind};
+
 use crate::budget::{self, DesiredReplicas};
-use crate::cluster::{Cluster, OwnerRef, Pdb, Pod, Scale, Text, Workload, WorkloadKind};
 use crate::explain::messages::{self, count};
 use crate::memory::Anomaly;
 

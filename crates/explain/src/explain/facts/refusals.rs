@@ -1,7 +1,8 @@
 //! The server's refusals of evictions, told apart by cause and message. The code alone says little: a webhook may answer with
 //! any.
 
-use crate::api::Reason;
+use drainplan_model::api::Reason;
+
 use crate::memory::Refusal;
 
 /// Who refused an eviction.

@@ -1,10 +1,10 @@
 //! When a pod may be deleted past its PDBs: only while it is the only one of their pods that is down.
 
+use drainplan_model::api::words::span;
+use drainplan_model::api::{Command, names};
+use drainplan_model::cluster::{Cluster, Pod, PreStop, Selector, Startup, Text};
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::words::span;
-use crate::api::{Command, names};
-use crate::cluster::{Cluster, Pod, PreStop, Selector, Startup, Text};
 use crate::explain::clock::Clock;
 use crate::scheduler::is_tied_to;
 

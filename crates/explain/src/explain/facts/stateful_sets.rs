@@ -2,9 +2,10 @@
 
 use std::ops::Range;
 
+use drainplan_model::cluster::{Cluster, Pod, Workload, WorkloadKind};
+
 use super::deletions;
 use super::unready::Unready;
-use crate::cluster::{Cluster, Pod, Workload, WorkloadKind};
 use crate::explain::snapshot::Snapshot;
 
 /// The pods of a StatefulSet by ordinal.

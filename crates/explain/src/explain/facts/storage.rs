@@ -1,7 +1,8 @@
 //! Pods that provide volumes to other pods. No field says so.
 
+use drainplan_model::cluster::{Cluster, OwnerRef, Pod};
+
 use crate::budget;
-use crate::cluster::{Cluster, OwnerRef, Pod};
 use crate::scheduler::is_tied_to;
 
 /// Whether a pod with an operator may provide volumes to the others: it has none itself, and its budget is about no role.

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::api::{Command, Message, Remedy, after, compose};
+use drainplan_model::cluster::{Cluster, ContainerTrouble, Pod};
 use jiff::Timestamp;
 
-use crate::api::{Command, Message, Remedy, after, compose};
-use crate::cluster::{Cluster, ContainerTrouble, Pod};
 use crate::explain::messages::{self, count, list};
 use crate::explain::snapshot::Snapshot;
 

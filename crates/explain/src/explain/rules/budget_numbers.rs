@@ -1,9 +1,10 @@
 //! The first sentence about a budget that blocks a pod: its name, its field and its numbers.
 
+use drainplan_model::api::{Message, compose};
+use drainplan_model::cluster::{Pdb, Scale};
+
 use super::case::Case;
-use crate::api::{Message, compose};
 use crate::budget::{Cause, Numbers};
-use crate::cluster::{Pdb, Scale};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::unready;
 use crate::explain::messages;

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use crate::api::{PodAction, PodPolicy};
+use drainplan_model::api::{PodAction, PodPolicy};
+use drainplan_model::cluster::Pod;
+
 use crate::budget::{Cause, Verdict};
-use crate::cluster::Pod;
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::moves::{Need, Owners};
 use crate::explain::facts::restarts::{AwaitedSibling, Restart};

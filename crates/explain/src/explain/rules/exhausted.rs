@@ -1,13 +1,13 @@
 //! Pods whose budget has no disruption left, or a limit of the server in its way.
 
+use drainplan_model::api::{Command, Message, Outlook, Remedy, after, compose};
+use drainplan_model::cluster::{Cluster, Pdb, Pod};
 use jiff::{SignedDuration, Timestamp};
 
 use super::budget_numbers;
 use super::case::Case;
 use super::stale::CHECK_CONTROLLER;
-use crate::api::{Command, Message, Outlook, Remedy, after, compose};
 use crate::budget::{Cause, seems_operated};
-use crate::cluster::{Cluster, Pdb, Pod};
 use crate::explain::facts::budget::{self, BudgetDetails, UnhealthyPods};
 use crate::explain::facts::owners::Owner;
 use crate::explain::facts::{deletions, unready};

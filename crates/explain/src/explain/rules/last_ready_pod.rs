@@ -1,9 +1,10 @@
 //! The last Ready pod of a workload without a budget stays while a replacement has failed, because its own would fail too. It also
 //! stays while a replacement is slow, unless the user has limited that wait.
 
+use drainplan_model::api::{Command, CountsOn, Message, Outlook, Remedy, compose};
+use drainplan_model::cluster::{Node, OwnerRef, Pod, RestartPolicy, Workload};
+
 use super::case::Case;
-use crate::api::{Command, CountsOn, Message, Outlook, Remedy, compose};
-use crate::cluster::{Node, OwnerRef, Pod, RestartPolicy, Workload};
 use crate::explain::facts::unready::{self, Unready};
 use crate::explain::facts::{owners, stateful_sets};
 use crate::explain::judgement::Explanation;

@@ -20,13 +20,9 @@ mod sync_failed;
 mod terminating;
 mod trial;
 
-use super::facts::{owners, stateful_sets};
-use super::judgement::Explanation;
-use super::losses::has_volume_on_node;
-use crate::api::{Outlook, PodAction, Reason, Remedy, compose};
-use crate::budget::Cause;
-use crate::cluster::RestartPolicy;
 use case::Case;
+use drainplan_model::api::{Outlook, PodAction, Reason, Remedy, compose};
+use drainplan_model::cluster::RestartPolicy;
 pub use never_allows::{blocks_at_minimum, counts_no_pod, never_allows, overlapping_budgets};
 pub use operators::after_timeout;
 pub use plan::{
@@ -38,6 +34,11 @@ pub use returns_to_node::SKIP;
 pub use stale::unobserved_spec;
 pub use surge::is_moved as is_moved_by_surge;
 pub use sync_failed::{WITHOUT_JOBS, cannot_be_computed};
+
+use super::facts::{owners, stateful_sets};
+use super::judgement::Explanation;
+use super::losses::has_volume_on_node;
+use crate::budget::Cause;
 
 /// Explains the pods that it matches.
 type Rule = fn(&Case<'_, '_>) -> Option<Explanation>;

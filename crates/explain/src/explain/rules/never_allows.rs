@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_model::api::words::plural;
+use drainplan_model::api::{Command, Outlook, Remedy, after, compose};
+use drainplan_model::cluster::{Amount, Autoscaler, Cluster, Pdb, Workload, WorkloadKind};
+
 use super::budget_numbers::name;
 use super::case::Case;
 use super::trial::Trial;
-use crate::api::words::plural;
-use crate::api::{Command, Outlook, Remedy, after, compose};
 use crate::budget::{self, Cause, Replicas};
-use crate::cluster::{Amount, Autoscaler, Cluster, Pdb, Workload, WorkloadKind};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::moves::runs_only_once;
 use crate::explain::facts::owners::{self, Owner};

@@ -1,12 +1,12 @@
 //! Pods that no budget selects, when the plan evicts those of one owner one by one.
 
+use drainplan_model::api::{Outlook, Remedy, after, compose};
+use drainplan_model::cluster::{Cluster, OwnerRef, Pod};
 use jiff::{SignedDuration, Timestamp};
 
 use super::case::Case;
 use super::last_ready_pod;
-use crate::api::{Outlook, Remedy, after, compose};
 use crate::budget::Cause;
-use crate::cluster::{Cluster, OwnerRef, Pod};
 use crate::explain::facts::owners;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;

@@ -2,11 +2,13 @@
 //!
 //! The treatment of DaemonSet pods and mirror pods follows `kubectl drain` (`pkg/drain/filters.go`).
 
+use drainplan_model::api::{
+    Loss, Outlook, PlanDuration, PodAction, PodPolicy, PodRule, Remedy, after, compose, names,
+};
+use drainplan_model::cluster::{Cluster, Job, Pod, Protection, RestartPolicy, System};
 use jiff::SignedDuration;
 
 use super::case::Case;
-use crate::api::{Loss, Outlook, PlanDuration, PodAction, PodPolicy, PodRule, Remedy, after, compose, names};
-use crate::cluster::{Cluster, Job, Pod, Protection, RestartPolicy, System};
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::losses::{self, PodLoss};

@@ -1,8 +1,9 @@
 //! Evictions that the server refuses for a reason other than the budget.
 
+use drainplan_model::api::{Outlook, Reason, Remedy, compose};
+
 use super::case::Case;
 use super::{restart, surge};
-use crate::api::{Outlook, Reason, Remedy, compose};
 use crate::explain::facts::refusals::{Kind, between, guard, reason_of_answer};
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages::quote;

@@ -1,8 +1,11 @@
 //! Pods that stay because they would lose something, and nobody has allowed that.
 
+use drainplan_model::api::{
+    Eviction, Loss, Message, NodeFate, Outlook, PodAction, Remedy, RemedyKind, compose,
+};
+use drainplan_model::cluster::{LocalVolume, Protection};
+
 use super::case::Case;
-use crate::api::{Eviction, Loss, Message, NodeFate, Outlook, PodAction, Remedy, RemedyKind, compose};
-use crate::cluster::{LocalVolume, Protection};
 use crate::explain::judgement::Explanation;
 use crate::explain::losses::PodLoss;
 use crate::explain::messages;

@@ -1,12 +1,11 @@
 //! Budgets that wait for an owner: it scales down, or its new pods do not come.
 
+use drainplan_model::api::{Command, Message, Outlook, Remedy, compose};
+use drainplan_model::cluster::{Pod, Text};
 use jiff::Timestamp;
 
 use super::budget_numbers;
 use super::case::Case;
-
-use crate::api::{Command, Message, Outlook, Remedy, compose};
-use crate::cluster::{Pod, Text};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::{self, Owner, Shortage};
 use crate::explain::facts::refusals::{between, guard};

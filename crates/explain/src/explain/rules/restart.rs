@@ -1,8 +1,9 @@
 //! Pods that a plan restarts, because no eviction and no move can free them.
 
+use drainplan_model::api::{Outlook, Reason, Remedy, compose, names};
+
 use super::case::Case;
 use super::surge;
-use crate::api::{Outlook, Reason, Remedy, compose, names};
 use crate::explain::facts::moves::Need;
 use crate::explain::facts::restarts::{AwaitedSibling, Restart, deletion_consent};
 use crate::explain::judgement::Explanation;

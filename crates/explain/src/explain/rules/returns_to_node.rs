@@ -1,8 +1,9 @@
 //! Pods that a cordon does not keep away from their node.
 
+use drainplan_model::api::{Outlook, Remedy, compose};
+use drainplan_model::cluster::Node;
+
 use super::case::Case;
-use crate::api::{Outlook, Remedy, compose};
-use crate::cluster::Node;
 use crate::explain::facts::owners;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;

@@ -1,10 +1,11 @@
 //! Budgets that would allow an eviction only because they no longer count an owner.
 
+use drainplan_model::api::{Command, Outlook, Remedy, compose};
+use drainplan_model::cluster::OwnerRef;
+
 use super::budget_numbers::name;
 use super::case::Case;
-use crate::api::{Command, Outlook, Remedy, compose};
 use crate::budget::{self, Cause};
-use crate::cluster::OwnerRef;
 use crate::explain::facts::owners;
 use crate::explain::judgement::Explanation;
 use crate::explain::messages;

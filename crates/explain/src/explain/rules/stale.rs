@@ -1,11 +1,12 @@
 //! Budgets whose status is out of date for longer than the disruption controller ever takes.
 
+use drainplan_model::api::{Command, Message, Outlook, Remedy, after, compose};
+use drainplan_model::cluster::Pdb;
+
 use super::budget_numbers::{self, name};
 use super::case::Case;
 use super::never_allows::overlapping_budgets;
-use crate::api::{Command, Message, Outlook, Remedy, after, compose};
 use crate::budget::Numbers;
-use crate::cluster::Pdb;
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::judgement::Explanation;
 use crate::explain::messages;

@@ -1,9 +1,10 @@
 //! Pods that wait until their replacement has started.
 
+use drainplan_model::api::{Outlook, Reason, Remedy, compose};
+use drainplan_model::cluster::{Cluster, Pod, Startup};
+
 use super::case::Case;
-use crate::api::{Outlook, Reason, Remedy, compose};
 use crate::budget::Cause;
-use crate::cluster::{Cluster, Pod, Startup};
 use crate::explain::facts::moves::{Need, Owners};
 use crate::explain::facts::unready;
 use crate::explain::judgement::Explanation;

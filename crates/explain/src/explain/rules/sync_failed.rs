@@ -1,12 +1,13 @@
 //! Budgets that the disruption controller cannot compute: because of which pods, and whether time helps.
 
+use drainplan_model::api::words::number;
+use drainplan_model::api::{Outlook, Remedy, compose};
+use drainplan_model::cluster::{Amount, Cluster, Pdb, Pod, Text};
+
 use super::budget_numbers::name;
 use super::case::Case;
 use super::trial::{Field, Trial, either};
-use crate::api::words::number;
-use crate::api::{Outlook, Remedy, compose};
 use crate::budget::{self, Replicas};
-use crate::cluster::{Amount, Cluster, Pdb, Pod, Text};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::Owner;
 use crate::explain::judgement::Explanation;

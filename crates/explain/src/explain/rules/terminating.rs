@@ -1,11 +1,11 @@
 //! Terminating pods and namespaces.
 
+use drainplan_model::api::{Message, Outlook, Remedy, compose};
+use drainplan_model::cluster::{Deletion, OUT_OF_SERVICE, Pod};
 use jiff::Timestamp;
 
 use super::case::Case;
-use crate::api::{Message, Outlook, Remedy, compose};
 use crate::budget::Cause;
-use crate::cluster::{Deletion, OUT_OF_SERVICE, Pod};
 use crate::explain::facts::deletions::{self, Unconfirmed};
 use crate::explain::facts::refusals;
 use crate::explain::judgement::Explanation;

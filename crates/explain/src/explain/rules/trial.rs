@@ -7,11 +7,11 @@
 use std::fmt;
 use std::sync::Arc;
 
+use drainplan_model::api::words::number;
+use drainplan_model::cluster::{Amount, Cluster, Pdb, Pod, PodPhase, Text, UnhealthyPolicy};
 use foldhash::HashSet;
 
-use crate::api::words::number;
 use crate::budget::{self, Imagined, Replicas};
-use crate::cluster::{Amount, Cluster, Pdb, Pod, PodPhase, Text, UnhealthyPolicy};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::Owner;
 use crate::explain::facts::unready;

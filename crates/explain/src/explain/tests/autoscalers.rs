@@ -1,7 +1,8 @@
 //! Budgets that block only when an autoscaler is at its minimum.
 
+use drainplan_model::api::{Finding, Surge};
+
 use super::*;
-use crate::api::{Finding, Surge};
 
 impl World {
     fn at_minimum(&self, pod: &str) -> Option<(String, String)> {

@@ -1,7 +1,8 @@
 //! Problems of budgets.
 
+use drainplan_model::api::Finding;
+
 use super::*;
-use crate::api::Finding;
 
 impl World {
     /// Returns the problems of the budget `web`: finding, message, remedy.

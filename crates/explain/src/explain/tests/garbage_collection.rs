@@ -1,7 +1,8 @@
 //! Terminating pods whose kubelet does not confirm their end.
 
+use drainplan_model::cluster::Taint;
+
 use super::*;
-use crate::cluster::Taint;
 
 const TAINT: &str = "node.kubernetes.io/out-of-service";
 

@@ -17,17 +17,17 @@ mod treatment;
 
 use std::sync::Arc;
 
-use jiff::{SignedDuration, Timestamp};
-
-use super::rules::RULES;
-use super::{Clock, Explainer, Judgement, Thresholds, Treatment};
-use crate::api::{Eviction, Outlook, PodPolicy, Reason};
-use crate::budget;
-use crate::cluster::{
+use drainplan_model::api::{Eviction, Outlook, PodPolicy, Reason};
+use drainplan_model::cluster::{
     Amount, Autoscaler, BudgetKey, Cluster, ContainerTrouble, DaemonSet, Deletion, Job, Labels, LocalKind,
     LocalVolume, Namespace, Node, Operator, Ordinals, OwnerRef, Pdb, PdbStatus, Pod, PodKey, PodPhase,
     Requirement, Scale, Selector, Text, UnhealthyPolicy, Workload, WorkloadKind,
 };
+use jiff::{SignedDuration, Timestamp};
+
+use super::rules::RULES;
+use super::{Clock, Explainer, Judgement, Thresholds, Treatment};
+use crate::budget;
 use crate::memory::Memory;
 
 const NOW: Timestamp = Timestamp::constant(1_796_119_200, 0); // 2026-12-01T10:00:00Z
@@ -259,7 +259,7 @@ fn workload(kind: WorkloadKind, name: &str, replicas: i32, of: Option<OwnerRef>)
         update_revision: None,
         replica_failure: None,
         ordinals: Ordinals::default(),
-        surge: crate::cluster::Surge::default(),
+        surge: drainplan_model::cluster::Surge::default(),
     }
 }
 

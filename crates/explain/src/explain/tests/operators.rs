@@ -220,7 +220,7 @@ fn the_operators_budget_is_kept_when_budgets_overlap() {
 
 #[test]
 fn a_blocked_pod_that_may_finish_may_clear() {
-    let job = |pod: &mut Pod| pod.restart_policy = crate::cluster::RestartPolicy::OnFailure;
+    let job = |pod: &mut Pod| pod.restart_policy = drainplan_model::cluster::RestartPolicy::OnFailure;
     let world = || World::new().deployment("web", 2).change("web-7d-0", job);
     let two = world().budget("web", "maxUnavailable: 1").budget("again", "maxUnavailable: 1");
     for (world, reason) in [

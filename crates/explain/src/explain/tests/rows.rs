@@ -1,16 +1,17 @@
 //! The rows of e2e/reasons.yaml that no end-to-end case can show.
 
+use drainplan_model::cluster::RestartPolicy;
+
 use super::*;
-use crate::cluster::RestartPolicy;
 use crate::explain::rows::{self as table, Row, Said};
 
 /// Lets the plan start replacements first. The Deployment has one replica, and its first pod has left the ReplicaSet.
 fn surging(mut world: World) -> World {
-    let key = crate::cluster::PodKey { namespace: "shop".into(), name: "web-7d-0".into() };
+    let key = drainplan_model::cluster::PodKey { namespace: "shop".into(), name: "web-7d-0".into() };
     let pod = Pod::clone(world.cluster.pod(&key).unwrap());
     let [set, deployment] = [world.cluster.replica_set_of(&pod), world.cluster.deployment_of(&pod)]
         .map(|of| Workload::clone(of.unwrap()));
-    let record = crate::cluster::Move {
+    let record = drainplan_model::cluster::Move {
         pod_uid: pod.uid.clone(),
         replica_set: set.name.clone(),
         replica_set_uid: set.uid.clone(),
@@ -22,7 +23,7 @@ fn surging(mut world: World) -> World {
         by: None,
     };
     world.cluster.apply_pod(Pod { owner: set.owner.clone(), moving: Some(Box::new(record)), ..pod });
-    let surge = crate::cluster::Surge { max: 1, ..deployment.surge };
+    let surge = drainplan_model::cluster::Surge { max: 1, ..deployment.surge };
     world.cluster.apply_workload(Workload { replicas: 1, surge, ..deployment });
     world.cluster.apply_workload(Workload { replicas: 1, ..set });
     world.policy = serde_json::from_value(serde_json::json!({"surge": "WhenBlocked"})).unwrap();
@@ -31,13 +32,16 @@ fn surging(mut world: World) -> World {
 
 /// Lets the plan and the namespace allow restarts.
 fn restarting(mut world: World) -> World {
-    let labels = crate::cluster::Labels::new([(crate::api::names::ALLOW_DELETE.into(), "true".into())]);
-    world.cluster.apply_namespace(crate::cluster::Namespace {
+    let labels = drainplan_model::cluster::Labels::new([(
+        drainplan_model::api::names::ALLOW_DELETE.into(),
+        "true".into(),
+    )]);
+    world.cluster.apply_namespace(drainplan_model::cluster::Namespace {
         name: "shop".into(),
         labels,
         ..Default::default()
     });
-    world.policy = crate::api::PodPolicy::allowing(&[crate::api::Loss::Restart]);
+    world.policy = drainplan_model::api::PodPolicy::allowing(&[drainplan_model::api::Loss::Restart]);
     world
 }
 
@@ -62,7 +66,7 @@ fn one_at_a_time() -> World {
 fn protected(changes: &serde_json::Value, restart_policy: RestartPolicy) -> World {
     let mut json = serde_json::json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "shop", "name": "web-0"}});
     json_patch::merge(&mut json, changes);
-    let mut files = crate::cluster::Files::default();
+    let mut files = drainplan_model::cluster::Files::default();
     files.add_object_of("pod.json", 1, &json.to_string());
     let protection = files.finish().0.pods().next().unwrap().protection.clone();
     World::new()

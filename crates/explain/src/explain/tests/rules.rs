@@ -1,9 +1,9 @@
 //! Rules of the plan, and labels and annotations of pods.
 
+use drainplan_model::cluster::{NodeTerm, Placement, Protection, RestartPolicy, Toleration};
 use serde_json::{Value, json};
 
 use super::*;
-use crate::cluster::{NodeTerm, Placement, Protection, RestartPolicy, Toleration};
 
 fn ruled(rules: &Value) -> World {
     let mut world = World::new().stateful_set("web", 2);
@@ -67,7 +67,7 @@ fn an_annotation_protects_a_pod_unless_the_plan_ignores_it() {
         "The annotation karpenter.sh/do-not-disrupt: “true” protects this pod, and the plan honours that.",
         "once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or add a rule for it with allow: [Protected] to spec.pods.rules",
     );
-    world.policy.protected = Some(crate::api::Protected::Ignore);
+    world.policy.protected = Some(drainplan_model::api::Protected::Ignore);
     world.goes("web-0");
 }
 

@@ -66,7 +66,7 @@ fn finalizers_are_the_reason_once_the_grace_period_is_zero() {
 fn the_job_controller_has_time_to_remove_its_finalizer() {
     let after = |seconds| {
         let world = terminating(ago(seconds), 0)
-            .change("web-0", |pod| pod.finalizers = [crate::cluster::JOB_FINALIZER.into()].into());
+            .change("web-0", |pod| pod.finalizers = [drainplan_model::cluster::JOB_FINALIZER.into()].into());
         world.judge("web-0").wait.map(|wait| (wait.reason, wait.outlook))
     };
     assert_eq!(after(29), Some((Reason::Terminating, Outlook::WillClear)));

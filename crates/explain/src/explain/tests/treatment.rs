@@ -1,7 +1,8 @@
 //! Pods that a drain leaves alone, and pods that the plan refuses to evict.
 
+use drainplan_model::cluster::RestartPolicy;
+
 use super::*;
-use crate::cluster::RestartPolicy;
 
 fn mirror(pod: &mut Pod) {
     pod.mirror = true;

@@ -1,9 +1,9 @@
 //! Whether a list of pods has confirmed that a node is empty.
 
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 
 use super::state::{EmptyCheck, Evictions};
-use crate::cluster::Text;
 
 impl Evictions {
     /// Records that the pods of a node that looks empty are being listed.

@@ -1,9 +1,9 @@
 //! How long evictions and refusals are remembered.
 
+use drainplan_model::api::after;
 use jiff::{SignedDuration, Timestamp};
 
 use super::state::{Evictions, Refusal};
-use crate::api::after;
 
 /// How long an accepted eviction counts as in flight if its budgets do not show it.
 const IN_FLIGHT_LIMIT: SignedDuration = SignedDuration::from_secs(2);
@@ -47,8 +47,9 @@ impl Evictions {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::PodKey;
+
     use super::*;
-    use crate::cluster::PodKey;
     use crate::memory::InFlight;
 
     /// A webhook that never answers holds up each attempt for 10 s.

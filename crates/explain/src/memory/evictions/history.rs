@@ -1,9 +1,9 @@
 //! Earlier steps that later decisions ask for: the last eviction of each owner, and the hand-over of the lease.
 
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 
 use super::state::Evictions;
-use crate::cluster::Text;
 
 impl Evictions {
     /// Records that a pod of an owner was evicted.

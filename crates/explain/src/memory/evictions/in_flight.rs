@@ -2,11 +2,11 @@
 
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 
+use drainplan_model::cluster::{BudgetKey, Pdb, Text};
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::state::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
-use crate::cluster::{BudgetKey, Pdb, Text};
 
 /// Minimum time between two evictions of a pod that a webhook refuses, however many pods become Ready.
 const MIN_PAUSE: SignedDuration = SignedDuration::from_secs(1);

@@ -1,9 +1,8 @@
 //! The records of evictions. The other files of this folder change and read them.
 
+use drainplan_model::cluster::{BudgetKey, PodKey, Text};
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
-
-use crate::cluster::{BudgetKey, PodKey, Text};
 
 /// An eviction that was requested and that its budgets do not show yet.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

@@ -1,9 +1,9 @@
 //! Evictions and deletions that no written status counts yet.
 
+use drainplan_model::cluster::Text;
 use foldhash::HashSet;
 
 use super::state::{Evictions, UnreportedEviction};
-use crate::cluster::Text;
 
 impl Evictions {
     /// Records that a pod was deleted past its budgets. The next status counts it like an eviction.

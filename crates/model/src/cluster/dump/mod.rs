@@ -8,12 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::Lease;
+pub use kinds::{DumpedKind, Need};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{Scale, Text};
 use crate::api::words::list;
-pub use kinds::{DumpedKind, Need};
 
 /// The last item of a dump. It tells a dump from other files: a kind without objects has none in the cluster, unless it is `unread`.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]

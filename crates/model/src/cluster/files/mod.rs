@@ -26,15 +26,6 @@ mod webhooks;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Value;
-use serde_json::value::RawValue;
-
-use super::wire::DeviceObjects;
-use super::{
-    Autoscaler, Cluster, Devices, Dump, DumpedKind, Intermediaries, LoadBalancer, NodeClaim, NodePool,
-    ObjectEvent, ObjectKind, PodKey, Quota, RevisionService, Text, Unread, WireObject,
-};
-use crate::api::{DrainPlan, IntOrPercent};
 use custom_resources::CustomResources;
 pub use documents::yaml_documents;
 use documents::{Document, Documents};
@@ -42,8 +33,17 @@ pub use error::FileError;
 use flaw::Flaw;
 use mistyped::mistyped;
 use objects::{NO_OBJECT, Object, is_object};
+use serde_json::Value;
+use serde_json::value::RawValue;
 pub use text::{read_text, text_of};
 use webhooks::Webhooks;
+
+use super::wire::DeviceObjects;
+use super::{
+    Autoscaler, Cluster, Devices, Dump, DumpedKind, Intermediaries, LoadBalancer, NodeClaim, NodePool,
+    ObjectEvent, ObjectKind, PodKey, Quota, RevisionService, Text, Unread, WireObject,
+};
+use crate::api::{DrainPlan, IntOrPercent};
 
 /// How many skipped objects are named.
 const MAX_NAMED: usize = 20;

@@ -3,12 +3,11 @@
 use serde::Deserialize;
 use smol_str::SmolStr;
 
+use super::meta::{Condition, Meta, OURS, condition, or_default, writers};
+use super::resources::Amounts;
 use crate::api::{Capacity, names};
 use crate::cluster::interner::Interner;
 use crate::cluster::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, Taint, Text};
-
-use super::meta::{Condition, Meta, OURS, condition, or_default, writers};
-use super::resources::Amounts;
 
 /// The conditions of a node under pressure (`kubelet/eviction: helpers.go`).
 const PRESSURE: [&str; 3] = ["MemoryPressure", "DiskPressure", "PIDPressure"];

@@ -8,11 +8,10 @@ use serde::de::{self, Visitor};
 use serde::{Deserialize, Deserializer};
 use smol_str::SmolStr;
 
-use crate::cluster::interner::Interner;
-use crate::cluster::{Amount, Pdb, PdbStatus, UnhealthyPolicy};
-
 use super::meta::{Condition, Meta, condition, or_default};
 use super::selector::WireSelector;
+use crate::cluster::interner::Interner;
+use crate::cluster::{Amount, Pdb, PdbStatus, UnhealthyPolicy};
 
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]

@@ -7,14 +7,13 @@ use std::sync::Arc;
 use serde::Deserialize;
 use smol_str::SmolStr;
 
+use super::meta::or_default;
+use super::selector::{Expression, WireSelector, requirement};
 use crate::cluster::interner::Interner;
 use crate::cluster::{
     HostPort, Labels, NodeTerm, Operator, Placement, PodTerm, Requirement, Resources, Selector, Spread, Text,
     Toleration, Unmodelled,
 };
-
-use super::meta::or_default;
-use super::selector::{Expression, WireSelector, requirement};
 
 /// The affinity of a pod, of which only the required one is read.
 #[derive(Debug, Clone, Default, Deserialize)]

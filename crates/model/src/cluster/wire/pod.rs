@@ -7,13 +7,6 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use smol_str::{SmolStr, format_smolstr};
 
-use crate::api::names;
-use crate::cluster::interner::Interner;
-use crate::cluster::{
-    ContainerTrouble, Deletion, LocalKind, LocalVolume, Move, Pod, PodPhase, Protection, RestartPolicy,
-    Running, Start, Text, Unmodelled,
-};
-
 use super::host_paths::HostPath;
 use super::lifecycle::{Probe, short_seconds};
 use super::meta::{
@@ -23,6 +16,12 @@ use super::node_features::{Projected, SecurityContext};
 use super::placement::{Affinity, Wanted, WireSpread, WireToleration};
 use super::resources::{Amounts, ContainerSpec, Required, host_ports, requests, specified};
 use super::{go_duration, sidecars};
+use crate::api::names;
+use crate::cluster::interner::Interner;
+use crate::cluster::{
+    ContainerTrouble, Deletion, LocalKind, LocalVolume, Move, Pod, PodPhase, Protection, RestartPolicy,
+    Running, Start, Text, Unmodelled,
+};
 
 /// The grace period of a pod whose spec has none.
 const DEFAULT_GRACE_SECONDS: i64 = 30;

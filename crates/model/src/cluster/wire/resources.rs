@@ -7,12 +7,11 @@ use serde::de::{Error, IgnoredAny, Visitor};
 use serde::{Deserialize, Deserializer};
 use smol_str::SmolStr;
 
-use crate::cluster::interner::Interner;
-use crate::cluster::{HostPort, Resources, Specified, quantity};
-
 use super::lifecycle::{Lifecycle, Probe};
 use super::meta::or_default;
 use super::node_features::SecurityContext;
+use crate::cluster::interner::Interner;
+use crate::cluster::{HostPort, Resources, Specified, quantity};
 
 /// Amounts by the name of the resource.
 #[derive(Debug, Clone, Default, Deserialize)]

@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use smol_str::SmolStr;
 
+use super::meta::or_default;
 use crate::cluster::interner::Interner;
 use crate::cluster::{Operator, Requirement, Selector};
-
-use super::meta::or_default;
 
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]

@@ -4,11 +4,10 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use smol_str::SmolStr;
 
-use crate::cluster::interner::Interner;
-use crate::cluster::{PersistentVolume, PodKey, Text, VolumeAttachment};
-
 use super::meta::{Meta, or_default};
 use super::placement::RequiredTerms;
+use crate::cluster::interner::Interner;
+use crate::cluster::{PersistentVolume, PodKey, Text, VolumeAttachment};
 
 /// The labels of a volume that the scheduler compares with those of nodes (`volumezone`).
 const ZONE_LABELS: [&str; 4] = [

@@ -6,13 +6,12 @@ use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use serde::Deserialize;
 use smol_str::SmolStr;
 
-use crate::api::names;
-use crate::cluster::interner::Interner;
-use crate::cluster::{DaemonSet, Job, Labels, Ordinals, Surge, Workload, WorkloadKind, runs_kured};
-
 use super::meta::{Condition, Meta, condition, or_default, writers};
 use super::placement::{Affinity, Wanted, WireToleration};
 use super::resources::{Amounts, Required};
+use crate::api::names;
+use crate::cluster::interner::Interner;
+use crate::cluster::{DaemonSet, Job, Labels, Ordinals, Surge, Workload, WorkloadKind, runs_kured};
 
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_explain::scheduler::{Loads, Shortage, VolumeCounts};
+use drainplan_model::cluster::{Pod, Text};
 use foldhash::HashMap;
 
 use super::last_search::LastSearch;
-use crate::cluster::{Pod, Text};
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::Hold;
-use crate::scheduler::{Loads, Shortage, VolumeCounts};
 
 /// The loads of the nodes, and the nodes that the cluster could not spare.
 #[derive(Debug, Default)]
@@ -37,7 +37,7 @@ pub struct ShutNode {
 /// The nodes that plans hold, and the pods that need another one.
 #[derive(Debug, Clone, Default)]
 pub struct Away {
-    /// The [`crate::cluster::Cluster::room_revision`].
+    /// The [`drainplan_model::cluster::Cluster::room_revision`].
     pub revision: u64,
     /// Whether a pod lacks room if it might find none. That is enough to wait, but not for a warning.
     pub counts_risks: bool,

@@ -1,9 +1,8 @@
 //! The nodes on whose disks pods have volumes. Finding them takes a look at each pod.
 
+use drainplan_explain::explain::losses::has_volume_on_node;
+use drainplan_model::cluster::{Cluster, Text};
 use foldhash::HashMap;
-
-use crate::cluster::{Cluster, Text};
-use crate::explain::losses::has_volume_on_node;
 
 /// The answer for each node, with the revisions of its pods, of the volumes and of the labels of nodes that it was found for.
 #[derive(Debug, Default)]

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Explainer, Revision};
+use drainplan_model::cluster::Text;
 use foldhash::HashMap;
 use jiff::Timestamp;
 
-use crate::cluster::Text;
-use crate::explain::{Explainer, Revision};
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 
 /// The checked pods of each node, by the uid of the plan. They hold until something in a namespace of these pods changes.

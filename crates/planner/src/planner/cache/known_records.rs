@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::api::Nodes;
+use drainplan_model::cluster::{Cluster, Node, Text};
 use foldhash::HashMap;
 use jiff::Timestamp;
 
-use crate::api::Nodes;
-use crate::cluster::{Cluster, Node, Text};
 use crate::planner::maintenance::marks::{Unreadable, only_source};
 use crate::planner::maintenance::record::NodeRecord;
 use crate::planner::needs::selection::watched_faults;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_model::api::Problem;
+use drainplan_model::cluster::{Pod, Text};
 use jiff::Timestamp;
 
-use crate::api::Problem;
-use crate::cluster::{Pod, Text};
 use crate::planner::draft::foreseen::Foreseen;
 use crate::planner::draft::impact::Impact;
 

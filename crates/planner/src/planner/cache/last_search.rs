@@ -1,8 +1,8 @@
 //! The last search of a plan for its next nodes. Only a forecast reuses it: see `Settings::search_pause`.
 
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 
-use crate::cluster::Text;
 use crate::planner::draft::hold::Hold;
 
 /// What a search has found that started no node.

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::api::Problem;
-use crate::cluster::Text;
+use drainplan_model::api::Problem;
+use drainplan_model::cluster::Text;
+
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::Hold;
 use crate::planner::draft::impact::Impact;

@@ -11,6 +11,8 @@ pub mod long_preflight;
 
 use std::sync::Arc;
 
+use drainplan_explain::explain;
+use drainplan_model::api::DrainPlan;
 use foldhash::HashMap;
 
 use self::known_capacity::KnownCapacity;
@@ -20,8 +22,6 @@ use self::known_pods::KnownPods;
 use self::known_records::KnownRecords;
 use self::known_rehearsal::KnownRehearsal;
 use self::long_preflight::LongPreflight;
-use crate::api::DrainPlan;
-use crate::explain;
 use crate::planner::needs::selection::Selections;
 use crate::planner::stored::plan_state::{KnownPlan, PlanState};
 

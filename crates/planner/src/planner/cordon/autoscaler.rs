@@ -1,8 +1,9 @@
 //! When cluster-autoscaler fails to delete a node, it removes its taint and the cordon, whoever has set that cordon.
 
+use drainplan_model::api::names;
+use drainplan_model::cluster::Node;
+
 use super::node_patch::Patch;
-use crate::api::names;
-use crate::cluster::Node;
 use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::stored::keepers;
 

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::names;
+use drainplan_model::cluster::{Claim, Node};
+
 use super::node_patch::Patch;
-use crate::api::names;
-use crate::cluster::{Claim, Node};
 use crate::planner::decision::mode::Mode;
 use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::maintenance::marks::holds_plans;

@@ -1,12 +1,12 @@
 //! The cordon of a failure that begins or ends without a claim.
 
+use drainplan_model::api::names;
+use drainplan_model::cluster::{Claim, Node};
 use jiff::Timestamp;
 
 use super::node_patch::Patch;
 use super::release::{drop_other_keepers, store_details};
 use super::results;
-use crate::api::names;
-use crate::cluster::{Claim, Node};
 use crate::planner::context::Context;
 use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::maintenance::record::NodeRecord;

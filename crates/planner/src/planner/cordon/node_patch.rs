@@ -5,11 +5,11 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::names;
+use drainplan_model::cluster::{Node, Text};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::api::names;
-use crate::cluster::{Node, Text};
 use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::stored::marks::{self, Mark, has_taint};
 

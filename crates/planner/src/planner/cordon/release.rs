@@ -1,11 +1,11 @@
 //! What becomes of a cordon when its claim ends.
 
+use drainplan_model::api::{DrainPlan, DrainPlanSpec, NodeSignal, Then, names};
+use drainplan_model::cluster::Node;
 use jiff::Timestamp;
 
 use super::node_patch::Patch;
 use super::results;
-use crate::api::{DrainPlan, DrainPlanSpec, NodeSignal, Then, names};
-use crate::cluster::Node;
 use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::maintenance::marks::{holds_plans, is_about_to_reboot, unfinished_by};
 use crate::planner::maintenance::record::NodeRecord;

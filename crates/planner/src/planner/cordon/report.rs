@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use drainplan_model::api::words::list;
+use drainplan_model::cluster::{Claim, Cluster, Node};
 use serde::Serialize;
 
-use crate::api::words::list;
-use crate::cluster::{Claim, Cluster, Node};
 use crate::planner::stored::keepers::{self, Keeper};
 
 /// A node that drainplan has cordoned. Scripts read its JSON, so its keys stay.

@@ -1,10 +1,10 @@
 //! The patches of the annotation in which repeating plans store their last result.
 
+use drainplan_model::api::names;
+use drainplan_model::cluster::{Node, Text};
 use jiff::Timestamp;
 
 use super::node_patch::Patch;
-use crate::api::names;
-use crate::cluster::{Node, Text};
 use crate::planner::decision::request::{NodeChange, Request};
 use crate::planner::stored::last_result::{Outcome, Record, all};
 

@@ -1,6 +1,6 @@
 //! Events about plans, nodes, pods and budgets.
 
-use crate::cluster::OwnerRef;
+use drainplan_model::cluster::OwnerRef;
 
 /// An event to publish.
 #[derive(Debug, Clone, PartialEq, Eq)]

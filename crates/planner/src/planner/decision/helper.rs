@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_explain::explain::policy_of_helper;
+use drainplan_model::api::{Eviction, Loss, PodPolicy, PodRule};
+use drainplan_model::cluster::{BudgetKey, Cluster, Labels, Pod, Selector, Text};
 use jiff::SignedDuration;
-
-use crate::api::{Eviction, Loss, PodPolicy, PodRule};
-use crate::cluster::{BudgetKey, Cluster, Labels, Pod, Selector, Text};
-use crate::explain::policy_of_helper;
 
 /// `kubectl drainplan unblock`, or the controller with `--unblock-namespaces`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

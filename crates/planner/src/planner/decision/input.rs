@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::Thresholds;
+use drainplan_model::api::{DrainPlan, IntOrPercent, names};
+use drainplan_model::cluster::leases::published;
+use drainplan_model::cluster::{PodKey, Text};
 use foldhash::HashSet;
 use jiff::SignedDuration;
 use k8s_openapi::api::coordination::v1::Lease;
 use kube::core::ObjectMeta;
 
 use super::helper::Helper;
-use crate::api::{DrainPlan, IntOrPercent, names};
-use crate::cluster::leases::published;
-use crate::cluster::{PodKey, Text};
-use crate::explain::Thresholds;
 
 /// The plans of a cluster, as last observed.
 #[derive(Debug, Clone, Default)]

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_explain::memory::{Anomaly, Right};
+use drainplan_model::api::{DrainPlanStatus, Outlook, Reason};
+use drainplan_model::cluster::{OwnerRef, Text};
 use jiff::Timestamp;
 
 use super::helper::HelpedWorkload;
 use super::request::Request;
-use crate::api::{DrainPlanStatus, Outlook, Reason};
-use crate::cluster::{OwnerRef, Text};
-use crate::memory::{Anomaly, Right};
 
 /// What to do for one plan.
 #[derive(Debug, Clone, PartialEq)]

@@ -4,11 +4,11 @@
 //! listed. The deletion then has the pod's resourceVersion in the first list as a precondition, so the pod has its mark from that list
 //! until it is deleted. Of two such deletions, the one with the later list sees either the other mark, or that the other pod is down.
 
+use drainplan_explain::explain::{Clock, Quorum};
+use drainplan_model::cluster::{Pod, PodKey, Text};
 use jiff::Timestamp;
 
 use super::event::PlanEvent;
-use crate::cluster::{Pod, PodKey, Text};
-use crate::explain::{Clock, Quorum};
 
 /// One such deletion.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::memory::Place;
+use drainplan_model::api::names;
+use drainplan_model::api::words::instant;
+use drainplan_model::cluster::{Move, OwnerRef, Pod, PodKey, Running, Text};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use kube::core::ObjectMeta;
 use serde_json::{Value, json};
 
 use super::event::PlanEvent;
-use crate::api::names;
-use crate::api::words::instant;
-use crate::cluster::{Move, OwnerRef, Pod, PodKey, Running, Text};
-use crate::memory::Place;
 
 /// One patch of a pod.
 #[derive(Debug, Clone, PartialEq, Eq)]

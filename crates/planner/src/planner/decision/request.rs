@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::memory::{CheckQuery, InFlight, Right, UnreportedEviction};
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, JobStatus};
+use drainplan_model::cluster::{BudgetKey, OwnerRef, PodKey, Text};
 use foldhash::HashSet;
 use jiff::Timestamp;
 use kube::core::ObjectMeta;
@@ -9,9 +12,6 @@ use kube::core::ObjectMeta;
 use super::event::PlanEvent;
 use super::pod_deletion::PodDeletion;
 use super::pod_patch::PodPatch;
-use crate::api::{DrainPlan, DrainPlanStatus, JobStatus};
-use crate::cluster::{BudgetKey, OwnerRef, PodKey, Text};
-use crate::memory::{CheckQuery, InFlight, Right, UnreportedEviction};
 use crate::planner::stored::marks::Mark;
 
 /// One request to the API server.

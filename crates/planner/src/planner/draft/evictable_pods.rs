@@ -3,11 +3,12 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
-use crate::api::{Message, Outlook, PodPolicy, Reason, WaitingPod, compose};
-use crate::budget;
-use crate::cluster::{Cluster, OwnerRef, Pod, Text};
-use crate::explain::{Judgement, Treatment, Wait};
-use crate::memory::Memory;
+use drainplan_explain::budget;
+use drainplan_explain::explain::{Judgement, Treatment, Wait};
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::{Message, Outlook, PodPolicy, Reason, WaitingPod, compose};
+use drainplan_model::cluster::{Cluster, OwnerRef, Pod, Text};
+
 use crate::planner::messages;
 
 /// The pods that must leave a node, by namespace and name.

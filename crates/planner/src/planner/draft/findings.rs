@@ -4,14 +4,14 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::memory::{Sample, Template};
+use drainplan_model::api::{BrokenNode, CheckStatus, JobStep, Message, StallReason, StoppingNode};
+use drainplan_model::cluster::{Cluster, Text};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::hold::Hold;
 use super::node_health::NodeHealth;
-use crate::api::{BrokenNode, CheckStatus, JobStep, Message, StallReason, StoppingNode};
-use crate::cluster::{Cluster, Text};
-use crate::memory::{Sample, Template};
 use crate::planner::messages;
 use crate::planner::needs::selection;
 use crate::planner::needs::survey::Standby;

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::api::words::MAX_NAMES;
+use drainplan_model::api::{DrainPlanStatus, PlanWarning, Problem, WarningReason};
+
 use super::impact::Impact;
-use crate::api::words::MAX_NAMES;
-use crate::api::{DrainPlanStatus, PlanWarning, Problem, WarningReason};
 use crate::planner::messages::{self, remedies};
 
 /// How many causes a status names. It explains only a few, so that `kubectl describe` stays short.

@@ -1,8 +1,7 @@
 //! The answer of a closed gate. It says all that the rest of the planner needs to know about the gate.
 
+use drainplan_model::api::{Message, NodeReason};
 use jiff::Timestamp;
-
-use crate::api::{Message, NodeReason};
 
 /// Why a node may not go on now.
 #[derive(Debug, Clone, PartialEq)]

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::Problem;
-use crate::cluster::Text;
+use drainplan_model::api::Problem;
+use drainplan_model::cluster::Text;
+
 use crate::planner::messages::impact::{self, Outage};
 
 /// The objects that suffer, by what happens to them.

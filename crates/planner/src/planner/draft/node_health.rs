@@ -3,10 +3,11 @@
 //! Kubelets without memory, disk or process IDs evict pods themselves and ignore budgets. Each drained node moves load to
 //! the others, so a drain would make that worse.
 
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{DrainPlanSpec, NodePhase, NodeReason};
+use drainplan_model::cluster::{Cluster, Node, Text};
+
 use super::hold::{Ends, Hold, Scope};
-use crate::api::words::{count, list, plural};
-use crate::api::{DrainPlanSpec, NodePhase, NodeReason};
-use crate::cluster::{Cluster, Node, Text};
 use crate::planner::stored::plan_state::PlanState;
 
 /// How many nodes are unhealthy, and how many may be.

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_model::api::Problem;
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 
 use super::evictable_pods::EvictablePods;
 use super::foreseen::Foreseen;
 use super::hold::Hold;
-use crate::api::Problem;
-use crate::cluster::Text;
 use crate::planner::decision::request::Request;
 use crate::planner::needs::selection::{RemainingNodes, Selection};
 use crate::planner::needs::survey::Survey;

@@ -1,11 +1,12 @@
 //! The decision for one plan while it is being made: what is known about the plan, and what it will do.
 
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, Message, PodPolicy, StallReason, except};
+use drainplan_model::cluster::Text;
+
 use super::evictable_pods::JudgedPod;
 use super::findings::{Findings, Stall};
 use super::hold::{Hold, Scope};
 use super::parts::{Actions, EvictableByNode, Notes, Targets, Waiting};
-use crate::api::{DrainPlan, DrainPlanStatus, Message, PodPolicy, StallReason, except};
-use crate::cluster::Text;
 use crate::planner::stored::plan_state::{KnownPlan, PlanState};
 
 /// The decision for one plan while it is being made.

@@ -2,14 +2,14 @@
 
 use std::cmp::Reverse;
 
+use drainplan_explain::budget::Cause;
+use drainplan_explain::explain::Owners;
+use drainplan_explain::memory::Repeat;
+use drainplan_model::api::{PodPolicy, after};
+use drainplan_model::cluster::{BudgetKey, OwnerRef, Pod, Text};
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{PodPolicy, after};
-use crate::budget::Cause;
-use crate::cluster::{BudgetKey, OwnerRef, Pod, Text};
-use crate::explain::Owners;
-use crate::memory::Repeat;
 use crate::planner::context::Context;
 use crate::planner::decision::request::{Evict, Request};
 use crate::planner::draft::evictable_pods::JudgedPod;

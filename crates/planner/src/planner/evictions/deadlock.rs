@@ -3,12 +3,12 @@
 //! A replacement finds no node, because the nodes that it fits are cordoned for plans. So its budget allows no eviction, and the pods
 //! of this budget on the same nodes wait for the replacement. Only an uncordoned node ends that.
 
+use drainplan_explain::budget;
+use drainplan_model::api::{Reason, after};
+use drainplan_model::cluster::{BudgetKey, Pod, Text};
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Reason, after};
-use crate::budget;
-use crate::cluster::{BudgetKey, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::parts::DrainingNode;

@@ -6,11 +6,11 @@
 //! A pod that tolerates the cordon would prefer the node that it was evicted from to those nodes. So while a plan moves such pods, its
 //! cordoned nodes have two taints: this one and `drainplan.dev/draining`. The scheduler counts them.
 
+use drainplan_model::api::after;
+use drainplan_model::cluster::{Claim, Node, Placement, Text};
 use foldhash::HashSet;
 use jiff::SignedDuration;
 
-use crate::api::after;
-use crate::cluster::{Claim, Node, Placement, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::node_patch;
 use crate::planner::decision::request::Request;

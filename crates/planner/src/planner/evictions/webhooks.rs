@@ -6,12 +6,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Treatment, Wait};
+use drainplan_model::api::{Reason, after};
+use drainplan_model::cluster::{Cluster, Pod, Text, Webhook};
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Reason, after};
-use crate::cluster::{Cluster, Pod, Text, Webhook};
-use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::draft::parts::{DrainingNode, EvictableByNode};

@@ -1,10 +1,10 @@
 //! Nodes with pods that would keep them from becoming empty in time.
 
+use drainplan_explain::explain::{Wait, losses};
+use drainplan_model::api::{Loss, Message, NodeReason, Outlook, Reason};
+use drainplan_model::cluster::{Node, Pod};
 use jiff::SignedDuration;
 
-use crate::api::{Loss, Message, NodeReason, Outlook, Reason};
-use crate::cluster::{Node, Pod};
-use crate::explain::{Wait, losses};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::{Ends, Hold, Scope};

@@ -4,10 +4,10 @@
 //!
 //! A canary is a watched node that the others wait for. `maintenance_steps/soak.rs` keeps its time.
 
+use drainplan_model::api::{Canary, CanaryPhase, DrainPlanSpec, Message, NodeReason, after, compose};
+use drainplan_model::cluster::{Node, Text};
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Canary, CanaryPhase, DrainPlanSpec, Message, NodeReason, after, compose};
-use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, SoakEnd};
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -6,13 +6,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::scheduler::{Shortage, Vacancies};
+use drainplan_model::api::{Message, NodeReason, Predictions, Problem, WarningReason};
+use drainplan_model::cluster::{Node, Pod, Text};
 use foldhash::HashMap;
 
 use super::predictions::{self, RoomForecast};
 use super::spare_room::{SpareRoom, held};
 use super::unmodelled_pods::{self, UnmodelledPods};
-use crate::api::{Message, NodeReason, Predictions, Problem, WarningReason};
-use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;
@@ -21,7 +22,6 @@ use crate::planner::order::domains;
 use crate::planner::pods::moving_pods::would_leave;
 use crate::planner::pods::stranded;
 use crate::planner::stored::plan_state::NodeState;
-use crate::scheduler::{Shortage, Vacancies};
 
 /// Each node that is refused costs a look at all nodes. After so many looks, the other nodes wait unexamined.
 const MAX_LOOKS: usize = 20_000;

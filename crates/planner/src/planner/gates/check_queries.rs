@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use jiff::{SignedDuration, Timestamp};
-
-use crate::api::{
+use drainplan_explain::memory::{CheckAnswer, CheckQuery, ObjectsQuery, Sample};
+use drainplan_model::api::{
     Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator, after,
 };
-use crate::memory::{CheckAnswer, CheckQuery, ObjectsQuery, Sample};
+use jiff::{SignedDuration, Timestamp};
+
 use crate::planner::context::Context;
 use crate::planner::decision::request::Request;
 use crate::planner::draft::findings::HookResults;

@@ -3,11 +3,11 @@
 //! The time counts from the last uncordon at the earliest, because operators report late. It ends with an answer that was asked for
 //! after that time, never with the clock alone.
 
+use drainplan_model::api::{CheckResult, Message, NodeReason, StallReason, after, compose};
+use drainplan_model::cluster::Text;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{shared_checks, window};
-use crate::api::{CheckResult, Message, NodeReason, StallReason, after, compose};
-use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::hold::{Ends, Hold, Scope};

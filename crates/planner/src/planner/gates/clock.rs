@@ -1,6 +1,7 @@
 //! With a wrong clock, nobody knows whether a window is open.
 
-use crate::api::NodeReason;
+use drainplan_model::api::NodeReason;
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::messages;

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{Message, NodeReason, compose};
+use drainplan_model::cluster::{Cluster, Node, Pod, PodPhase};
 use jiff::{SignedDuration, Timestamp};
 
 use super::{members, unavailable};
-use crate::api::{Message, NodeReason, compose};
-use crate::cluster::{Cluster, Node, Pod, PodPhase};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

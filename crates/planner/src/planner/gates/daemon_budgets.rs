@@ -6,11 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
+use drainplan_explain::budget::scaled;
+use drainplan_model::api::{NodeReason, Problem, WarningReason};
+use drainplan_model::cluster::{Cluster, DaemonSet, Node, Pdb, Pod, Text};
 use foldhash::HashMap;
 
-use crate::api::{NodeReason, Problem, WarningReason};
-use crate::budget::scaled;
-use crate::cluster::{Cluster, DaemonSet, Node, Pdb, Pod, Text};
 use crate::planner::context::{BudgetPods, Context};
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;

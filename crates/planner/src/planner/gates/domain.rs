@@ -1,7 +1,8 @@
 //! `pace.topologyKey`: the nodes with one value of the label are finished before those with the next.
 
-use crate::api::NodeReason;
-use crate::cluster::{Node, Text};
+use drainplan_model::api::NodeReason;
+use drainplan_model::cluster::{Node, Text};
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::{Command, DrainPlan, JobPhase, JobStatus, Message, NodeReason, Remedy, compose};
-use crate::memory::JobView;
+use drainplan_explain::memory::JobView;
+use drainplan_model::api::{Command, DrainPlan, JobPhase, JobStatus, Message, NodeReason, Remedy, compose};
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

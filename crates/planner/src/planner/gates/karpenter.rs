@@ -1,7 +1,8 @@
 //! `waitFor: Replacement`: would Karpenter take this node? Otherwise its cordon would be in vain.
 
-use crate::api::{Message, NodeReason, condition};
-use crate::cluster::Node;
+use drainplan_model::api::{Message, NodeReason, condition};
+use drainplan_model::cluster::Node;
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -1,7 +1,8 @@
 //! kured on the nodes of a plan for reboots. Neither knows when the other takes a node down, so a repeating plan waits until kured is gone.
 
-use crate::api::{Message, NodeReason, Problem, ProblemReason, WaitFor, WarningReason};
-use crate::cluster::{DaemonSet, Node, Text};
+use drainplan_model::api::{Message, NodeReason, Problem, ProblemReason, WaitFor, WarningReason};
+use drainplan_model::cluster::{DaemonSet, Node, Text};
+
 use crate::planner::agent::has_component;
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Kured;

@@ -7,9 +7,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::scheduler::{Vacancies, gets_new_node};
+use drainplan_model::api::{Message, NodeReason, NodeSignal};
+use drainplan_model::cluster::{Cluster, Node, Pod, System, Text};
+
 use super::spare_room;
-use crate::api::{Message, NodeReason, NodeSignal};
-use crate::cluster::{Cluster, Node, Pod, System, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;
@@ -19,7 +21,6 @@ use crate::planner::needs::selection::{fault_on, shows};
 use crate::planner::pods::moving_pods::would_leave;
 use crate::planner::pods::stranded::MAX_NODES;
 use crate::planner::stored::plan_state::NodeState;
-use crate::scheduler::{Vacancies, gets_new_node};
 
 /// The status has room for so many awaited workloads. Meanwhile no further node counts on an autoscaler.
 const MAX_AWAITED: usize = 1000;

@@ -1,7 +1,8 @@
 //! `afterDrain.leaveLoadBalancers`: the time that load balancers need to remove a node, and to add it again.
 
-use crate::api::{NodeReason, Then, after};
-use crate::cluster::Node;
+use drainplan_model::api::{NodeReason, Then, after};
+use drainplan_model::cluster::Node;
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

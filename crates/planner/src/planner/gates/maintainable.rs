@@ -1,9 +1,9 @@
 //! Can the maintenance of the plan be done on this node at all? Otherwise its drain would be in vain.
 
+use drainplan_model::api::{NodeReason, NodeSignal, WaitFor, compose, names};
+use drainplan_model::cluster::{Claim, Cluster, Node};
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{NodeReason, NodeSignal, WaitFor, compose, names};
-use crate::cluster::{Claim, Cluster, Node};
 use crate::planner::agent;
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};

@@ -1,10 +1,10 @@
 //! Whether the other members of the control plane are alive now. A member that has just died is still shown as Ready.
 
+use drainplan_explain::memory::Heartbeat;
+use drainplan_model::api::{Message, NodePhase, NodeReason, after};
+use drainplan_model::cluster::Node;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Message, NodePhase, NodeReason, after};
-use crate::cluster::Node;
-use crate::memory::Heartbeat;
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -35,9 +35,10 @@ pub mod unmodelled_pods;
 pub mod version_skew;
 pub mod window;
 
+use drainplan_model::cluster::Node;
+
 use self::replacements::Replacements;
 use self::round::Round;
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::{Ends, Hold, Moment};

@@ -3,12 +3,12 @@
 //! Say `b` is empty, and waits for `a`, whose log pod is not Ready. The store of that pod has its volume on `b`. So `b` is uncordoned.
 //! It starts again when the watch of `a` has ended, because an earlier drain would have the same result.
 
+use drainplan_model::api::{NodeReason, OnNodeTimeout, Then, YieldedNode, after};
+use drainplan_model::cluster::Node;
 use jiff::SignedDuration;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::stops;
-use crate::api::{NodeReason, OnNodeTimeout, Then, YieldedNode, after};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -1,6 +1,7 @@
 //! The next node waits while a new node is not healthy. With Karpenter, the first new nodes are also the canaries.
 
-use crate::api::{NodeReason, after};
+use drainplan_model::api::{NodeReason, after};
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -3,13 +3,13 @@
 //! Plans are advanced in the order of [`crate::planner::order::turns`]. A node that only this gate holds keeps its turn: later plans
 //! start nothing that would prolong its wait.
 
+use drainplan_explain::budget::scaled_owner;
+use drainplan_model::api::{Message, MovedOwner, NodeReason};
+use drainplan_model::cluster::{Node, OwnerRef, Text};
 use foldhash::HashMap;
 use kube::ResourceExt as _;
 
 use super::{replacements, slots};
-use crate::api::{Message, MovedOwner, NodeReason};
-use crate::budget::scaled_owner;
-use crate::cluster::{Node, OwnerRef, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -5,16 +5,16 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::budget::scaled_owner;
+use drainplan_explain::scheduler::{self, Vacancies};
+use drainplan_model::api::{Predictions, Problem, WarningReason};
+use drainplan_model::cluster::{Cluster, Node, Pod};
 use jiff::SignedDuration;
 
-use crate::api::{Predictions, Problem, WarningReason};
-use crate::budget::scaled_owner;
-use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{on_their_way, would_leave};
-use crate::scheduler::{self, Vacancies};
 
 /// A refused pod is often bound at the next attempt, such as when the device of a deleted pod is free.
 const REFUSED: SignedDuration = SignedDuration::from_secs(5);

@@ -13,11 +13,11 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use drainplan_model::api::{Message, MovedOwner, NodeReason, Then, after, compose};
+use drainplan_model::cluster::{Node, Placement, Pod, Startup, Text};
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Message, MovedOwner, NodeReason, Then, after, compose};
-use crate::cluster::{Node, Placement, Pod, Startup, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::{Ends, Hold, Scope};

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::cluster::{Node, Text};
+
 use super::capacity::Capacity;
 use super::lasting_room::LastingRoom;
 use super::other_plans::OtherPlans;
 use super::predictions::RoomForecast;
 use super::replacements::Replacements;
 use super::{needed_node, slots};
-use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;

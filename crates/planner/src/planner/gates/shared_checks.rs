@@ -1,10 +1,10 @@
 //! Plans that share a check protect the same thing, such as a storage cluster. So they take turns, as if they were one plan.
 
+use drainplan_model::api::{Check, CheckResult, NodeReason, after};
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use crate::api::{Check, CheckResult, NodeReason, after};
-use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

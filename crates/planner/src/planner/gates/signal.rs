@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::api::NodeReason;
-use crate::cluster::Node;
+use drainplan_model::api::NodeReason;
+use drainplan_model::cluster::Node;
+
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;

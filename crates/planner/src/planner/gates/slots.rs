@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::{Message, NeedState, NodeReason, Then, WaitFor};
-use crate::cluster::{Claim, Node, Text};
+use drainplan_model::api::{Message, NeedState, NodeReason, Then, WaitFor};
+use drainplan_model::cluster::{Claim, Node, Text};
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;

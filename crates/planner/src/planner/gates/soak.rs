@@ -1,6 +1,7 @@
 //! `pace.soak`: the pause between two nodes.
 
-use crate::api::{NodeReason, after};
+use drainplan_model::api::{NodeReason, after};
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
-use crate::cluster::{Node, Pod, Text};
+use drainplan_explain::scheduler::{Loads, Shortage, Vacancies};
+use drainplan_model::cluster::{Node, Pod, Text};
+
 use crate::planner::cache::known_capacity::Away;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::needs::claimant::Claimant;
 use crate::planner::pods::moving_pods::{is_replaced, leaving, on_their_way};
 use crate::planner::stored::plan_state::NodeState;
-use crate::scheduler::{Loads, Shortage, Vacancies};
 
 /// The room for one plan in one decision. Counting it takes a look at all nodes, so that happens only when it is needed.
 #[derive(Default)]

@@ -1,11 +1,12 @@
 //! Routine work waits while a node is worse than before its maintenance. This file says which plans wait for which nodes.
 
-use super::canary;
-use crate::api::{
+use drainplan_model::api::{
     DrainPlan, MaintenanceState, Message, NodePhase, NodeReason, Problem, StopEnd, StoppingNode,
     WarningReason, WorseNode, after, compose,
 };
-use crate::cluster::{Claim, Node, Text};
+use drainplan_model::cluster::{Claim, Node, Text};
+
+use super::canary;
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::draft::findings::Stop;
 use crate::planner::draft::hold::{Ends, Hold, Scope};

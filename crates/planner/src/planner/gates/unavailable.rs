@@ -1,10 +1,10 @@
 //! Nodes that somebody else works on, or keeps cordoned.
 
+use drainplan_model::api::{Message, NodeReason, after, compose};
+use drainplan_model::cluster::{Cluster, FOREIGN_DRAIN, Node, Pod, REMOVAL_TAINTS};
 use jiff::Timestamp;
 
 use super::{earlier_jobs, kured, slots};
-use crate::api::{Message, NodeReason, after, compose};
-use crate::cluster::{Cluster, FOREIGN_DRAIN, Node, Pod, REMOVAL_TAINTS};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -12,11 +12,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::scheduler::{AttachLimits, Reach, unmodelled};
+use drainplan_model::api::{MovedOwner, Problem, WarningReason};
+use drainplan_model::cluster::{Node, Pod, Text, Unmodelled};
 use foldhash::HashSet;
 
 use super::predictions::{self, is_predictable};
-use crate::api::{MovedOwner, Problem, WarningReason};
-use crate::cluster::{Node, Pod, Text, Unmodelled};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
@@ -24,7 +25,6 @@ use crate::planner::pods::moving_pods::{is_replaced, on_their_way, would_leave};
 use crate::planner::pods::stranded;
 use crate::planner::stored::keepers;
 use crate::planner::stored::plan_state::KnownPlan;
-use crate::scheduler::{AttachLimits, Reach, unmodelled};
 
 /// A pod, and what is not known about it.
 type Unknown = (Arc<Pod>, Unmodelled);

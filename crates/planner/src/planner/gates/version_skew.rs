@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{NeedState, NodeReason, WaitFor};
+use drainplan_model::cluster::{Node, Text};
 use kube::ResourceExt as _;
 
 use super::control_plane;
-use crate::api::{NeedState, NodeReason, WaitFor};
-use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;

@@ -1,6 +1,7 @@
 //! `windows` and `exclusions`.
 
-use crate::api::NodeReason;
+use drainplan_model::api::NodeReason;
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

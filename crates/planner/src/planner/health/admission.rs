@@ -6,10 +6,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use drainplan_model::api::{Remedy, names};
+use drainplan_model::cluster::{Cluster, Node, NodeTerm, OUT_OF_SERVICE, Operator, Pod, Taint, Text};
 use jiff::Timestamp;
 
-use crate::api::{Remedy, names};
-use crate::cluster::{Cluster, Node, NodeTerm, OUT_OF_SERVICE, Operator, Pod, Taint, Text};
 use crate::planner::context::Context;
 use crate::planner::maintenance::record::{AcceptedChanges, Baseline, NodeRecord};
 use crate::planner::messages::remedies;

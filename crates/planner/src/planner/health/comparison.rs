@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_model::api::{DrainPlan, DrainPlanSpec, Message, Remedy};
+use drainplan_model::cluster::{Cluster, Node, Pod, Text};
 use jiff::Timestamp;
 
 use super::{admission, devices, size};
-use crate::api::{DrainPlan, DrainPlanSpec, Message, Remedy};
-use crate::cluster::{Cluster, Node, Pod, Text};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::maintenance::record::{Baseline, Stable, short};
 use crate::planner::messages::{self, remedies};

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::DrainPlanSpec;
+use drainplan_model::cluster::{Cluster, Node, Pod};
+
 use super::comparison;
-use crate::api::DrainPlanSpec;
-use crate::cluster::{Cluster, Node, Pod};
 
 /// How many bytes of a status the pods of the nodes in progress may take: about 200 nodes with 15 pods each.
 const MAX_BYTES: usize = 192 * 1024;

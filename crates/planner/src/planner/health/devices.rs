@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::api::DrainPlanSpec;
-use crate::cluster::{Cluster, Devices, Node, Resources};
+use drainplan_model::api::DrainPlanSpec;
+use drainplan_model::cluster::{Cluster, Devices, Node, Resources};
+
 use crate::planner::messages;
 
 /// How many resources of a node a status remembers.

@@ -8,11 +8,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_model::api::{BrokenNode, Message, NewNodes, after};
+use drainplan_model::cluster::{NODE_POOL, Node, Pod, RestartPolicy};
 use jiff::{SignedDuration, Timestamp};
 
 use super::comparison::{Health, staying_pods, works_steadily};
-use crate::api::{BrokenNode, Message, NewNodes, after};
-use crate::cluster::{NODE_POOL, Node, Pod, RestartPolicy};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::draft::findings::NewNodeHealth;

@@ -1,9 +1,9 @@
 //! The CPUs and the memory of a machine. A node whose kernel finds only some of them is Ready all the same.
 
+use drainplan_model::api::{Capacity, DrainPlanSpec};
+use drainplan_model::cluster::Node;
 use jiff::Timestamp;
 
-use crate::api::{Capacity, DrainPlanSpec};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::maintenance::record::{Baseline, NodeRecord, Resize};
 use crate::planner::messages;

@@ -1,11 +1,11 @@
 //! Canaries that are done: they pass, fail, or are deleted.
 
-use jiff::{SignedDuration, Timestamp};
-
-use crate::api::{
+use drainplan_model::api::{
     CanaryPhase, DrainPlanSpec, Message, NodePhase, NodeReason, Problem, WarningReason, after, compose,
 };
-use crate::cluster::Text;
+use drainplan_model::cluster::Text;
+use jiff::{SignedDuration, Timestamp};
+
 use crate::planner::context::{Context, SoakEnd};
 use crate::planner::gates::canary::{end_of, soaked_at};
 use crate::planner::maintenance::record::{Failure, QUIET};

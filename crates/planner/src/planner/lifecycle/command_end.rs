@@ -2,12 +2,12 @@
 //!
 //! `kubectl drain` repeats an eviction only after the answer 429, and ends with any other. So does a command, after some more tries.
 
+use drainplan_explain::budget::Cause;
+use drainplan_explain::explain::Treatment;
+use drainplan_explain::memory::Refusal;
+use drainplan_model::api::{Message, Outlook, Reason, after};
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Message, Outlook, Reason, after};
-use crate::budget::Cause;
-use crate::explain::Treatment;
-use crate::memory::Refusal;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::messages;

@@ -1,10 +1,10 @@
 //! Nodes that are being drained: from the Job before the cordon until they are empty.
 
+use drainplan_model::api::{JobStep, Message, NodeReason, NodeStage};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::{SignedDuration, Timestamp};
 
 use super::command_end;
-use crate::api::{JobStep, Message, NodeReason, NodeStage};
-use crate::cluster::{Claim, Node};
 use crate::planner::context::Context;
 use crate::planner::cordon::claim;
 use crate::planner::decision::request::Request;

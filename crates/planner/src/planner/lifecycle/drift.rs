@@ -7,8 +7,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::api::{Loss, PlanPhase, names};
-use crate::cluster::{Claim, Node, Pod, Text};
+use drainplan_model::api::{Loss, PlanPhase, names};
+use drainplan_model::cluster::{Claim, Node, Pod, Text};
+
 use crate::planner::context::Context;
 use crate::planner::cordon::node_patch::Patch;
 use crate::planner::decision::input::UnreadablePlan;

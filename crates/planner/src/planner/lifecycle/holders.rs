@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{NodePhase, names};
+use drainplan_model::cluster::{Claim, Node, Text};
 use foldhash::HashSet;
 use jiff::SignedDuration;
 use kube::ResourceExt as _;
 
-use crate::api::{NodePhase, names};
-use crate::cluster::{Claim, Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
 use crate::planner::cordon::release::{self, Ending};
 use crate::planner::cordon::{autoscaler, node_patch};

@@ -6,8 +6,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::api::{JobStep, NodeReason, names};
-use crate::cluster::{Node, Text};
+use drainplan_model::api::{JobStep, NodeReason, names};
+use drainplan_model::cluster::{Node, Text};
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::maintenance_steps::look::recovery;

@@ -2,9 +2,10 @@
 //!
 //! Only the written status counts. If this decision ends a node, the next one gives it up, after the status is written.
 
+use drainplan_model::api::{DrainPlanStatus, JobStep};
+use drainplan_model::cluster::Text;
+
 use super::results;
-use crate::api::{DrainPlanStatus, JobStep};
-use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::cordon::release::Ending;
 use crate::planner::decision::request::Request;

@@ -1,9 +1,9 @@
 //! A repeating plan that maintains the same node again and again. Usually the maintenance does not remove what selects the node.
 
+use drainplan_model::api::{DrainPlanSpec, MaintainedNode, Problem, WarningReason};
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{DrainPlanSpec, MaintainedNode, Problem, WarningReason};
 use crate::planner::messages;
 use crate::planner::stored::plan_state::PlanState;
 use crate::planner::stored::seconds::as_stored;

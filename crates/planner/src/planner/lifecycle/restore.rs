@@ -1,8 +1,8 @@
 //! A plan that has ended stays ended, also if a backup brings it back without its status. An annotation outlasts the backup.
 
+use drainplan_model::api::names;
 use kube::ResourceExt as _;
 
-use crate::api::names;
 use crate::planner::context::Context;
 use crate::planner::decision::request::Request;
 use crate::planner::stored::plan_state::KnownPlan;

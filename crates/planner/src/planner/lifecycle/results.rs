@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::{NodePhase, NodeReason};
-use crate::cluster::{Claim, Node, Text};
+use drainplan_model::api::{NodePhase, NodeReason};
+use drainplan_model::cluster::{Claim, Node, Text};
+
 use crate::planner::context::Context;
 use crate::planner::cordon::results;
 use crate::planner::decision::request::{NodeChange, Request};

@@ -7,13 +7,13 @@
 //! | `kept-cordoned`, no `cordon-details`, and a `last-result` that says `MaintenanceFailed` | the same |
 //! | the label `state` or the marks for other programs, without the annotation `order` | a maintenance that was requested |
 
+use drainplan_model::api::{DrainPlan, MaintenanceState, migration, names, syntax};
+use drainplan_model::cluster::{Node, Text};
 use jiff::Timestamp;
 
 use super::next::{Effect, Evidence};
 use super::record::{Baseline, Failure, NodeRecord, Reach, SETTLING};
 use super::request::{self, WorkRequest};
-use crate::api::{DrainPlan, MaintenanceState, migration, names, syntax};
-use crate::cluster::{Node, Text};
 use crate::planner::stored::keepers::{self, Details, Keeper};
 use crate::planner::stored::last_result::{Outcome, Record};
 use crate::planner::stored::marks::{has_drained_label, show_maintenance};

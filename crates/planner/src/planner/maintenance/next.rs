@@ -6,11 +6,11 @@
 //! `MayRecover`, and is `OnTrial` in service. After ten more it is `Watched`, and the other nodes go on. A plan that does not repeat needs
 //! a retry for that.
 
+use drainplan_model::api::MaintenanceState;
 use jiff::Timestamp;
 
 use super::record::Stable;
 use super::status::Conclusion;
-use crate::api::MaintenanceState;
 
 /// What a look at a node has found. The files in `maintenance_steps/look/` have the conditions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,12 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_model::api::words::shorten;
+use drainplan_model::api::{Capacity, DrainPlan, MaintenanceState, WaitFor, names};
+use drainplan_model::cluster::{Claim, Node, Pod};
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
-
-use crate::api::words::shorten;
-use crate::api::{Capacity, DrainPlan, MaintenanceState, WaitFor, names};
-use crate::cluster::{Claim, Node, Pod};
 
 /// How long the pods must stay Ready after a reboot or an upgrade. A crashing container without a probe is Ready between its crashes.
 pub const SETTLING: SignedDuration = SignedDuration::from_secs(10);

@@ -2,11 +2,11 @@
 //!
 //! Removing the label does not end a request, because a tool may have read the label already.
 
+use drainplan_model::api::{WaitFor, names};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{WaitFor, names};
-use crate::cluster::{Claim, Node};
 use crate::planner::stored::plan_state::has_changed;
 
 /// The annotation [`names::ORDER`].

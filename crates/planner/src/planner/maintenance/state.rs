@@ -1,11 +1,11 @@
 //! The only callers of [`next`]. Each stores the state that it returns.
 
+use drainplan_model::api::MaintenanceState;
 use jiff::Timestamp;
 
 use super::next::{Effect, Evidence, next};
 use super::record::{Failure, NodeRecord};
 use super::status::Conclusion;
-use crate::api::MaintenanceState;
 use crate::planner::stored::plan_state::NodeState;
 
 impl NodeState {

@@ -1,10 +1,10 @@
 //! What the status of a plan stores about the maintenance of a node, and what other folders may ask about it.
 
+use drainplan_model::api::{DrainPlanSpec, KubeletVersion, MaintenanceStatus, NodeStatus, WaitFor};
+use drainplan_model::cluster::Node;
 use jiff::{SignedDuration, Timestamp};
 
 use super::record::Baseline;
-use crate::api::{DrainPlanSpec, KubeletVersion, MaintenanceStatus, NodeStatus, WaitFor};
-use crate::cluster::Node;
 use crate::planner::stored::keepers;
 use crate::planner::stored::plan_state::{KnownPlan, NodeState, PlanState};
 use crate::planner::stored::seconds::{as_stored, next_second};

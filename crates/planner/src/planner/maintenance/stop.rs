@@ -1,9 +1,9 @@
 //! Which plans a failure stops, and how that stop ends.
 
+use drainplan_model::api::{Canary, DrainPlanSpec, MaintenanceState, Repeat, StopEnd, after};
 use jiff::Timestamp;
 
 use super::record::{Boot, Failure, FailureKind, QUIET, Reach};
-use crate::api::{Canary, DrainPlanSpec, MaintenanceState, Repeat, StopEnd, after};
 
 /// How a stop ends.
 pub struct WayOut {

@@ -1,10 +1,10 @@
 //! `kubectl drainplan resume --accept`: a person takes the nodes that hold a plan as they are.
 
+use drainplan_model::api::{DrainPlan, MaintenanceState, Message, NodeStage, WaitFor, compose, names};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::Timestamp;
 use serde_json::Value;
 
-use crate::api::{DrainPlan, MaintenanceState, Message, NodeStage, WaitFor, compose, names};
-use crate::cluster::{Claim, Node};
 use crate::planner::cordon::failed::{self, Recovered};
 use crate::planner::cordon::node_patch::Patch;
 use crate::planner::cordon::results;

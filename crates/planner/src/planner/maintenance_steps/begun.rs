@@ -5,9 +5,10 @@
 //! withdraw its request. The work [`must_not_be_repeated`], so the node gets no second label. But no start [`is_recorded`], so a person
 //! who uncordons the node after a reboot that never came has cancelled the maintenance.
 
+use drainplan_model::api::{DrainPlanSpec, JobPhase, JobStatus, JobStep, WaitFor, names};
+use drainplan_model::cluster::Node;
+
 use super::look::awaited_work::AwaitedWork;
-use crate::api::{DrainPlanSpec, JobPhase, JobStatus, JobStep, WaitFor, names};
-use crate::cluster::Node;
 use crate::planner::agent::has_component;
 use crate::planner::context::Context;
 use crate::planner::health::comparison::faults;

@@ -4,12 +4,13 @@
 //! has no result. The label was withdrawn, but a tool may have read it. So the node is in doubt: it is left cordoned, and is `Unfinished`.
 //! With the reboot component there is no doubt, because it records its start.
 
-use super::write::work::Work;
-use super::{begun, write};
-use crate::api::{
+use drainplan_model::api::{
     DrainPlan, DrainPlanSpec, JobPhase, JobStatus, NodePhase, NodeReason, OnNodeTimeout, Then, WaitFor, names,
 };
-use crate::cluster::{Claim, Node};
+use drainplan_model::cluster::{Claim, Node};
+
+use super::write::work::Work;
+use super::{begun, write};
 use crate::planner::context::Context;
 use crate::planner::cordon::release::{Ending, Release};
 use crate::planner::health::comparison::is_healthy;

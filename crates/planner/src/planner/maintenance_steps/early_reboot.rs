@@ -1,9 +1,9 @@
 //! A reboot during the drain that ends the signal counts as the maintenance. A cloud does not wait for a slow drain.
 
+use drainplan_model::api::{DrainPlanSpec, NodeReason, NodeStage, WaitFor, after};
+use drainplan_model::cluster::Node;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlanSpec, NodeReason, NodeStage, WaitFor, after};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::health::comparison::is_healthy;
 use crate::planner::maintenance::record::Baseline;

@@ -5,6 +5,8 @@
 
 use std::borrow::Cow;
 
+use drainplan_model::api::{DrainPlanSpec, JobStep, NodeStage, WaitFor};
+use drainplan_model::cluster::Node;
 use jiff::Timestamp;
 
 use super::begun::{has_started_job, is_job_to_come};
@@ -12,8 +14,6 @@ use super::look::awaited_work::AwaitedWork;
 use super::look::{self, return_check, vanished};
 use super::subject::Subject;
 use super::write;
-use crate::api::{DrainPlanSpec, JobStep, NodeStage, WaitFor};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::maintenance::request::WorkRequest;

@@ -1,6 +1,7 @@
 //! Nodes that fail after their plan was done with them.
 
-use crate::api::{NodePhase, NodeReason};
+use drainplan_model::api::{NodePhase, NodeReason};
+
 use crate::planner::context::Context;
 use crate::planner::maintenance::record::WorkResult;
 use crate::planner::messages;

@@ -3,11 +3,11 @@
 //! The first loss ends the wait for that node. The second in a row stops the plan: otherwise a tool that replaces broken machines would
 //! let a bad update reach all of them.
 
+use drainplan_model::api::{NodePhase, WaitFor, WorseNode};
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 
 use super::write::failure::{self, Attempt};
-use crate::api::{NodePhase, WaitFor, WorseNode};
-use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::maintenance::request;
 use crate::planner::node_step::step::Step;

@@ -2,9 +2,10 @@
 //! `recovers_after` instead: a plan with `repeat: EachWindow` goes on when the node has been healthy for that long, and the cordon stays
 //! until the plan takes the node again.
 
+use drainplan_model::api::{NodeReason, names};
+use drainplan_model::cluster::Node;
+
 use super::write::work::Work;
-use crate::api::{NodeReason, names};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::maintenance::record::{Failure, FailureKind, NodeRecord, SETTLING};
 use crate::planner::maintenance::status::Conclusion;

@@ -6,13 +6,13 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::api::{MaintenanceState, WaitFor, after, names};
+use drainplan_model::cluster::{Claim, Node, Text};
 use jiff::Timestamp;
 
 use super::look::watch::{self, Finding};
 use super::look::{late_boot, recovery};
 use super::{lost_records, soak, write};
-use crate::api::{MaintenanceState, WaitFor, after, names};
-use crate::cluster::{Claim, Node, Text};
 use crate::planner::context::{Context, SoakEnd, Unhealthy};
 use crate::planner::cordon::failed::{self, Recovered};
 use crate::planner::cordon::node_patch::Patch;

@@ -1,12 +1,12 @@
 //! The time of a canary. Its health is that of any watched node.
 
+use drainplan_model::api::{Canary, after};
+use drainplan_model::cluster::{Node, Text};
 use jiff::Timestamp;
 
 use super::look::watch;
 use super::write::record::watch_for;
 use super::write::work::{self, Work};
-use crate::api::{Canary, after};
-use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, SoakEnd};
 use crate::planner::maintenance::next::{Effect, Evidence};
 use crate::planner::maintenance::record::{Failure, NodeRecord, Soak};

@@ -1,10 +1,10 @@
 //! A node that a plan waits for, with the questions that both the look and the writer ask about it.
 
+use drainplan_model::api::{DrainPlanSpec, names};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::Timestamp;
 
 use super::begun::has_started_job;
-use crate::api::{DrainPlanSpec, names};
-use crate::cluster::{Claim, Node};
 use crate::planner::context::Context;
 use crate::planner::draft::hold::Moment;
 use crate::planner::draft::plan::PlanDraft;

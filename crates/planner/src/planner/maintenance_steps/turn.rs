@@ -5,11 +5,11 @@
 
 use std::cmp::Reverse;
 
+use drainplan_explain::budget::holds_for_karpenter;
+use drainplan_model::api::{MaintenanceState, Message, NodeReason, NodeStage};
+use drainplan_model::cluster::{Machine, NODE_POOL, Node, Pod};
 use jiff::Timestamp;
 
-use crate::api::{MaintenanceState, Message, NodeReason, NodeStage};
-use crate::budget::holds_for_karpenter;
-use crate::cluster::{Machine, NODE_POOL, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;

@@ -1,13 +1,13 @@
 //! Sentences about checks and Jobs.
 
-use jiff::Timestamp;
-
-use super::remedies;
-use crate::api::words::list;
-use crate::api::{
+use drainplan_model::api::words::list;
+use drainplan_model::api::{
     Check, CheckResult, CheckStatus, DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, PlanDuration,
     WaitFor, compose,
 };
+use jiff::Timestamp;
+
+use super::remedies;
 
 // --- checks ---
 

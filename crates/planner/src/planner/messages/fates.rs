@@ -1,11 +1,11 @@
 //! What a run does to the pods of one workload, in words for its team.
 
+use drainplan_model::api::PlanDuration;
+use drainplan_model::api::words::local_instant;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
 use super::impact::Outage;
-use crate::api::PlanDuration;
-use crate::api::words::local_instant;
 
 /// What a run does to a pod. The worst comes first.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::words::{count, list};
-use crate::api::{Command, ImpactKind, Message, Problem, Reason, Remedy};
-use crate::cluster::Text;
+use drainplan_model::api::words::{count, list};
+use drainplan_model::api::{Command, ImpactKind, Message, Problem, Reason, Remedy};
+use drainplan_model::cluster::Text;
 
 /// Why a workload has no Ready pod for a while. The certain causes come first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,10 +1,9 @@
 //! Sentences about Karpenter, and about the nodes that take the place of deleted ones.
 
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{Command, Message, PlanDuration, Remedy, compose, names, visible_line};
+use drainplan_model::cluster::{Machine, Pdb, Pod, Refusal};
 use jiff::Timestamp;
-
-use crate::api::words::{count, list, plural};
-use crate::api::{Command, Message, PlanDuration, Remedy, compose, names, visible_line};
-use crate::cluster::{Machine, Pdb, Pod, Refusal};
 
 pub const REPLACED: &str = "Karpenter has deleted the node";
 

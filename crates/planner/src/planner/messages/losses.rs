@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::words::{count, plural, shorten};
-use crate::api::{Loss, Message, Problem, Reason, Remedy, visible_line};
+use drainplan_model::api::words::{count, plural, shorten};
+use drainplan_model::api::{Loss, Message, Problem, Reason, Remedy, visible_line};
 
 /// The bytes of a comment above a rule.
 const MAX_COMMENT: usize = 500;

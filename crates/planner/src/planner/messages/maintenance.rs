@@ -1,13 +1,13 @@
 //! Sentences about nodes in maintenance.
 
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{
+    Command, KubeletVersion, Message, NodePhase, NodeStatus, Nodes, PlanDuration, Remedy, compose, names,
+};
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 
 use super::remedies;
-use crate::api::words::{count, list, plural};
-use crate::api::{
-    Command, KubeletVersion, Message, NodePhase, NodeStatus, Nodes, PlanDuration, Remedy, compose, names,
-};
-use crate::cluster::Text;
 
 /// Says what a node in progress does. The message of a node in maintenance has only the cause of its wait.
 pub fn in_progress(node: &NodeStatus) -> Message {

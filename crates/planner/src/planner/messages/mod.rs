@@ -19,17 +19,16 @@ mod versions;
 
 use std::borrow::Cow;
 
-use jiff::{SignedDuration, Timestamp};
-
-use crate::api::{
+pub use checks_and_jobs::*;
+use drainplan_explain::explain::Wait;
+use drainplan_explain::memory::{ExpectedCourse, Saving};
+pub use drainplan_model::api::words::*;
+use drainplan_model::api::{
     LastRun, Message, Nodes, Outlook, PlanDuration, PlanPhase, Remedy, RemedyKind, WaitingPod, compose,
     names, visible_line,
 };
-use crate::cluster::{Pdb, Pod};
-use crate::explain::Wait;
-use crate::memory::{ExpectedCourse, Saving};
-
-pub use checks_and_jobs::*;
+use drainplan_model::cluster::{Pdb, Pod};
+use jiff::{SignedDuration, Timestamp};
 pub use karpenter::*;
 pub use maintenance::*;
 pub use needs::*;
@@ -41,8 +40,6 @@ pub use room::*;
 pub use stops::*;
 pub use surge::*;
 pub use versions::*;
-
-pub use crate::api::words::*;
 
 const NEXT_PLAN: &str = "once the node has failed, only a new plan or the next run takes it";
 

@@ -1,10 +1,9 @@
 //! Sentences about the nodes that need a plan.
 
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{Message, NeedState, Needs, NodeNeed, NodeSignal, compose};
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
-
-use crate::api::words::{count, list, plural};
-use crate::api::{Message, NeedState, Needs, NodeNeed, NodeSignal, compose};
-use crate::cluster::Text;
 
 /// The cause of a node that lacks the target version.
 pub fn lacks_version(version: &str) -> String {

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::words::{MAX_NAMES, count, list_first, plural};
-use crate::cluster::{OwnerRef, Text};
+use drainplan_model::api::words::{MAX_NAMES, count, list_first, plural};
+use drainplan_model::cluster::{OwnerRef, Text};
 
 /// All plans together have reached the limit of the controller.
 pub fn too_many_cordoned(cordoned: &BTreeSet<Text>, limit: usize) -> String {

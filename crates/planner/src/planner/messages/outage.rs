@@ -1,11 +1,11 @@
 //! Sentences about what limits the damage of a maintenance: the pods that stay, the control plane, canaries.
 
+use drainplan_model::api::words::{count, list};
+use drainplan_model::api::{Message, compose};
+use drainplan_model::cluster::{Pdb, Pod, Text};
 use jiff::{SignedDuration, Timestamp};
 
 use super::remedies;
-use crate::api::words::{count, list};
-use crate::api::{Message, compose};
-use crate::cluster::{Pdb, Pod, Text};
 
 // --- pods that stay ---
 

@@ -1,8 +1,11 @@
 //! The summaries and sentences of `status.problems` that no gate has.
 
+use drainplan_model::api::words::{MAX_NAMES, capitalized, count, list, plural};
+use drainplan_model::api::{
+    DrainPlanSpec, Message, NodeReason, NodeStatus, Reason, StoppingNode, WaitingPod, compose,
+};
+
 use super::remedies;
-use crate::api::words::{MAX_NAMES, capitalized, count, list, plural};
-use crate::api::{DrainPlanSpec, Message, NodeReason, NodeStatus, Reason, StoppingNode, WaitingPod, compose};
 use crate::planner::maintenance::status::ListedMaintenance;
 
 /// Returns the budgets that are the cause of a wait, with their namespace.

@@ -1,11 +1,12 @@
 //! Sentences about what would fail if a waiting plan ran now.
 
+use drainplan_explain::explain::Wait;
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{Message, Problem, ProblemReason, Reason, Remedy, WarningReason, compose, names};
+use drainplan_model::cluster::Text;
+
 use super::problems::{budgets_of, these_nodes};
 use super::remedies;
-use crate::api::words::{count, list, plural};
-use crate::api::{Message, Problem, ProblemReason, Reason, Remedy, WarningReason, compose, names};
-use crate::cluster::Text;
-use crate::explain::Wait;
 
 /// How many causes a warning explains, and with how many bytes each.
 const MAX_CAUSES: usize = 3;

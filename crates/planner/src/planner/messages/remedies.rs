@@ -1,13 +1,13 @@
 //! The remedies for nodes and plans that have a command. `e2e/cases/remedies.rs` runs those that change something.
 
+use drainplan_explain::explain::deletion_consent;
+use drainplan_model::api::{
+    Command, DrainPlan, JobStatus, Problem, Reason, Remedy, RemedyKind, StopEnd, StoppingNode, names,
+};
+use drainplan_model::cluster::{GitManager, Pod};
 use kube::ResourceExt as _;
 use serde_json::{Value, json};
 
-use crate::api::{
-    Command, DrainPlan, JobStatus, Problem, Reason, Remedy, RemedyKind, StopEnd, StoppingNode, names,
-};
-use crate::cluster::{GitManager, Pod};
-use crate::explain::deletion_consent;
 use crate::planner::decision::helper::{HelpedRestart, HelpedWorkload};
 
 // --- commands that only read ---

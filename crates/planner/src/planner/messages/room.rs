@@ -1,9 +1,9 @@
 //! Sentences about pods that find no room.
 
-use crate::api::{Message, MovedOwner, Outlook, Reason, Remedy, RemedyKind, compose};
-use crate::cluster::{DEVICE_MARK, Pod, Unmodelled};
-use crate::explain::Wait;
-use crate::scheduler::{Lack, Misfit, Scarce, Shortage};
+use drainplan_explain::explain::Wait;
+use drainplan_explain::scheduler::{Lack, Misfit, Scarce, Shortage};
+use drainplan_model::api::{Message, MovedOwner, Outlook, Reason, Remedy, RemedyKind, compose};
+use drainplan_model::cluster::{DEVICE_MARK, Pod, Unmodelled};
 
 /// A preflight finds that a node would fail.
 pub fn never_empty(why: &str) -> String {
@@ -162,7 +162,7 @@ pub fn awaiting_predicted(nodes: &[String]) -> String {
     format!(
         "waits until the pods of {} are scheduled (pace.awaitCapacity): they have resource claims or another scheduler, so the plan takes \
          more such nodes only as their pods find room",
-        crate::api::words::list(nodes)
+        drainplan_model::api::words::list(nodes)
     )
 }
 
@@ -194,8 +194,9 @@ pub fn capacity_unknown(unknown: &str, awaits_capacity: bool) -> String {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::quantity;
+
     use super::*;
-    use crate::cluster::quantity;
 
     #[test]
     fn writes_a_request_as_its_manifest_has_it() {

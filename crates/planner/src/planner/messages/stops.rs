@@ -1,11 +1,11 @@
 //! Sentences about watched nodes, and about the failures that stop plans.
 
+use drainplan_model::api::words::{list, shorten};
+use drainplan_model::api::{Message, StoppingNode, compose, names};
+use drainplan_model::cluster::{Pod, Text};
 use jiff::Timestamp;
 
 use super::remedies;
-use crate::api::words::{list, shorten};
-use crate::api::{Message, StoppingNode, compose, names};
-use crate::cluster::{Pod, Text};
 use crate::planner::maintenance::record::{LastFailure, Versions};
 use crate::planner::maintenance::stop::Prospect;
 

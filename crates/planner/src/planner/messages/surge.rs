@@ -1,11 +1,11 @@
 //! Sentences about pods whose replacement starts first, and about those that are restarted.
 
+use drainplan_explain::explain::PodLoss;
+use drainplan_explain::memory::Setback;
+use drainplan_model::api::{Command, Message, Remedy, compose};
+use drainplan_model::cluster::Workload;
 use jiff::Timestamp;
 
-use crate::api::{Command, Message, Remedy, compose};
-use crate::cluster::Workload;
-use crate::explain::PodLoss;
-use crate::memory::Setback;
 use crate::planner::decision::pod_patch::MoveEnd;
 
 pub const NO_ROOM_FOR_MOVE: &str = "no node has room for it beside the other pods that have to leave";

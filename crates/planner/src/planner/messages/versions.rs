@@ -1,7 +1,7 @@
 //! Sentences about the versions of kubelets.
 
-use crate::api::KubeletVersion;
-use crate::api::words::{list, plural};
+use drainplan_model::api::KubeletVersion;
+use drainplan_model::api::words::{list, plural};
 
 /// A node needs no upgrade.
 pub fn up_to_date(version: &str) -> String {

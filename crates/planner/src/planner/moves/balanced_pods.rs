@@ -1,10 +1,10 @@
 //! Keeps pods on their draining node until their load balancers have dropped it. `pods/load_balancers.rs` says which ones.
 
+use drainplan_explain::explain::Earlier;
+use drainplan_model::api::{Outlook, after};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::Timestamp;
 
-use crate::api::{Outlook, after};
-use crate::cluster::{Claim, Node};
-use crate::explain::Earlier;
 use crate::planner::context::Context;
 use crate::planner::cordon::node_patch;
 use crate::planner::decision::request::Request;

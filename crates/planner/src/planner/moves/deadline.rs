@@ -1,7 +1,8 @@
 //! Deletes the pods that are left at the deadline of their node. `pods/deletions.rs` says which ones.
 
-use crate::api::{EventReason, Reason};
-use crate::cluster::{Pod, Text};
+use drainplan_model::api::{EventReason, Reason};
+use drainplan_model::cluster::{Pod, Text};
+
 use crate::planner::context::Context;
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::decision::pod_deletion::PodDeletion;

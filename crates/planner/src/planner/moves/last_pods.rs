@@ -5,10 +5,11 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Earlier, is_local_storage, may_be_storage};
+use drainplan_model::api::{Outlook, PodPolicy, Reason};
+use drainplan_model::cluster::{Cluster, OwnerRef, Pod};
+
 use super::switchovers;
-use crate::api::{Outlook, PodPolicy, Reason};
-use crate::cluster::{Cluster, OwnerRef, Pod};
-use crate::explain::{Earlier, is_local_storage, may_be_storage};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::pods::controller_pod::is_own;

@@ -3,12 +3,12 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_explain::budget::Cause;
+use drainplan_explain::explain::Treatment;
+use drainplan_model::api::{Outlook, after};
+use drainplan_model::cluster::{Node, Pod, RestartPolicy, Text};
 use jiff::SignedDuration;
 
-use crate::api::{Outlook, after};
-use crate::budget::Cause;
-use crate::cluster::{Node, Pod, RestartPolicy, Text};
-use crate::explain::Treatment;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;

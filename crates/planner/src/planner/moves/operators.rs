@@ -15,20 +15,20 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_explain::budget;
+use drainplan_explain::explain::may_be_storage;
+use drainplan_explain::scheduler::is_tied_to;
+use drainplan_model::api::{DrainPlanSpec, Reason, UnansweredNode, after};
+use drainplan_model::cluster::{Cluster, Node, Pod, Text};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::{last_pods, switchovers};
-use crate::api::{DrainPlanSpec, Reason, UnansweredNode, after};
-use crate::budget;
-use crate::cluster::{Cluster, Node, Pod, Text};
-use crate::explain::may_be_storage;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::pods::silent_operators::{MAX_TRIES, deadline, is_silent, patience, retry_at, tries};
 use crate::planner::pods::volumes;
 use crate::planner::stored::plan_state::{KnownPlan, NodeState, PlanState};
-use crate::scheduler::is_tied_to;
 
 /// How many pods of a node are awaited. Operators that have moved these move the others too.
 const MAX_AWAITED: usize = 20;

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::budget::{self, DesiredReplicas};
+use drainplan_explain::explain::Treatment;
+use drainplan_model::api::{DrainPlanSpec, MovedOwner, after};
+use drainplan_model::cluster::{Cluster, OwnerRef, Pod, Text, WorkloadKind};
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
 use super::recreated_owners;
-use crate::api::{DrainPlanSpec, MovedOwner, after};
-use crate::budget::{self, DesiredReplicas};
-use crate::cluster::{Cluster, OwnerRef, Pod, Text, WorkloadKind};
-use crate::explain::Treatment;
 use crate::planner::context::Context;
 use crate::planner::draft::parts::EvictableByNode;
 use crate::planner::pods::moved_owners::{self, awaited_pods, desired, owner_to_list, ready};

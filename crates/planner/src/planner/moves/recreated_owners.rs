@@ -4,9 +4,10 @@
 
 use std::sync::Arc;
 
-use crate::api::MovedOwner;
-use crate::budget;
-use crate::cluster::{Cluster, Scale, Text};
+use drainplan_explain::budget;
+use drainplan_model::api::MovedOwner;
+use drainplan_model::cluster::{Cluster, Scale, Text};
+
 use crate::planner::context::Context;
 use crate::planner::stored::plan_state::PlanState;
 use crate::planner::stored::seconds::as_stored;

@@ -10,11 +10,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Treatment, Wait};
+use drainplan_model::api::{Message, NodePhase, Outlook, Reason, ReturnedPod, Then, after};
+use drainplan_model::cluster::{Cluster, Node, Pod, Scale, Text};
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Message, NodePhase, Outlook, Reason, ReturnedPod, Then, after};
-use crate::cluster::{Cluster, Node, Pod, Scale, Text};
-use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;

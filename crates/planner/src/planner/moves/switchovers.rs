@@ -5,12 +5,12 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_explain::budget::{self, DesiredReplicas, desired_replicas};
+use drainplan_explain::explain::Earlier;
+use drainplan_model::api::{DrainPlanSpec, Outlook, Reason, after};
+use drainplan_model::cluster::{BudgetKey, Cluster, Node, Pod, Text};
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlanSpec, Outlook, Reason, after};
-use crate::budget::{self, DesiredReplicas, desired_replicas};
-use crate::cluster::{BudgetKey, Cluster, Node, Pod, Text};
-use crate::explain::Earlier;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;

@@ -1,10 +1,10 @@
 //! Which cordons a plan may lift, and which nodes it leaves alone. `docs/reference/operations.md` has the table.
 
+use drainplan_model::api::{DrainPlan, NodeSignal, Then, WhenCordoned};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::Timestamp;
 
 use super::selection::shows;
-use crate::api::{DrainPlan, NodeSignal, Then, WhenCordoned};
-use crate::cluster::{Claim, Node};
 use crate::planner::stored::keepers::{self, Keeper};
 use crate::planner::stored::last_result;
 

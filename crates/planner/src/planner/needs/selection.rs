@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{DrainPlan, DrainPlanSpec, NodeSelector, NodeSignal, Nodes, except};
+use drainplan_model::cluster::{Cluster, Node, Operator, Requirement, Selector, Text};
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
-use crate::api::{DrainPlan, DrainPlanSpec, NodeSelector, NodeSignal, Nodes, except};
-use crate::cluster::{Cluster, Node, Operator, Requirement, Selector, Text};
 use crate::planner::stored::plan_state::UnlistedNodes;
 
 /// The selected nodes.
@@ -277,10 +277,10 @@ pub fn watched_faults(plan: &DrainPlan) -> Option<&Nodes> {
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::cluster::Labels;
     use serde_json::json;
 
     use super::*;
-    use crate::cluster::Labels;
 
     #[test]
     fn selects_again_only_when_a_node_joins_or_leaves() {

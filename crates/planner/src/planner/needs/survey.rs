@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::words::number;
+use drainplan_model::api::{DrainPlan, Message, NeedState, Needs, NodeNeed};
+use drainplan_model::cluster::{Claim, Text};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::verdict::{Judge, Verdict};
 use super::watched::{Watched, WatchedNode};
-use crate::api::words::number;
-use crate::api::{DrainPlan, Message, NeedState, Needs, NodeNeed};
-use crate::cluster::{Claim, Text};
 use crate::planner::stored::last_result::{self, Record};
 use crate::planner::stored::plan_state::PlanState;
 

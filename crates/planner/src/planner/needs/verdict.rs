@@ -1,10 +1,10 @@
 //! May the plan take this node, and if not, why not? The answer follows from its signals, its record and the time.
 
+use drainplan_model::api::{DrainPlanSpec, NeedState, NodeNeed, NodeSignal, after, names};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::{SignedDuration, Timestamp};
 
 use super::watched::WatchedNode;
-use crate::api::{DrainPlanSpec, NeedState, NodeNeed, NodeSignal, after, names};
-use crate::cluster::{Claim, Node};
 use crate::planner::maintenance::record::{NodeRecord, reboot_required_since};
 use crate::planner::messages;
 use crate::planner::stored::keepers;

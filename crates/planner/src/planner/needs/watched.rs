@@ -4,12 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_model::api::{DrainPlan, NodeSignal};
+use drainplan_model::cluster::{Cluster, Node, Text};
 use jiff::Timestamp;
 
 use super::claimant::Claimant;
 use super::selection;
-use crate::api::{DrainPlan, NodeSignal};
-use crate::cluster::{Cluster, Node, Text};
 use crate::planner::stored::last_result::{Outcome, Record};
 
 /// A selected node with a signal, without the target version, or with a record that its next change may end.

@@ -1,10 +1,10 @@
 //! The requests for the Jobs in a written status. Jobs are read again and again, because no watch shows them.
 
+use drainplan_explain::memory::JobView;
+use drainplan_model::api::{JobPhase, JobStatus, JobStep, after};
 use jiff::SignedDuration;
 
 use super::jobs;
-use crate::api::{JobPhase, JobStatus, JobStep, after};
-use crate::memory::JobView;
 use crate::planner::context::Context;
 use crate::planner::decision::request::{JobAction, JobRequest, Request};
 use crate::planner::draft::plan::PlanDraft;

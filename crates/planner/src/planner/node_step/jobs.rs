@@ -13,13 +13,15 @@
 
 use std::borrow::Cow;
 
+use drainplan_explain::memory::JobView;
+use drainplan_model::api::{
+    DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, NodePhase, NodeReason, after,
+};
+use drainplan_model::cluster::Text;
 use jiff::{SignedDuration, Timestamp};
 
 use super::step::Step;
 use super::transition::{self, Next};
-use crate::api::{DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, NodePhase, NodeReason, after};
-use crate::cluster::Text;
-use crate::memory::JobView;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::earlier_jobs::{describe, left_nodes};
@@ -289,8 +291,9 @@ fn report_failures(known: &KnownPlan, ctx: &Context<'_>, node: &str, plan_state:
 
 #[cfg(test)]
 mod tests {
+    use drainplan_model::api::syntax::is_dns_label;
+
     use super::*;
-    use crate::api::syntax::is_dns_label;
 
     #[test]
     fn names_are_labels_for_any_node() {

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::{JobStatus, JobStep, Problem};
-use crate::cluster::Text;
+use drainplan_model::api::{JobStatus, JobStep, Problem};
+use drainplan_model::cluster::Text;
+
 use crate::planner::decision::request::Request;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::parts::DrainingNode;

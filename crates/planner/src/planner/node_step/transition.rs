@@ -1,9 +1,9 @@
 //! The changes of a node's phase. Steps return a [`Next`], and only [`apply`] carries it out.
 
+use drainplan_model::api::{Message, NodePhase, NodeReason, NodeStage, UnansweredNode, YieldedNode};
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 
-use crate::api::{Message, NodePhase, NodeReason, NodeStage, UnansweredNode, YieldedNode};
-use crate::cluster::Text;
 use crate::planner::stored::plan_state::{NodeState, PlanState};
 
 /// What becomes of a node.

@@ -2,9 +2,10 @@
 //!
 //! In an upgrade the control plane goes before all workers, and shows little about them. So it has one canary of its own.
 
+use drainplan_model::api::{CanaryPhase, DrainPlanSpec};
+use drainplan_model::cluster::Text;
+
 use super::upgrades;
-use crate::api::{CanaryPhase, DrainPlanSpec};
-use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::stored::plan_state::{NodeState, PlanState};

@@ -1,6 +1,7 @@
 //! The values of the label `pace.topologyKey`, and which one has its turn.
 
-use crate::cluster::{Node, Text};
+use drainplan_model::cluster::{Node, Text};
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 

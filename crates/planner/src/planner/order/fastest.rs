@@ -3,10 +3,10 @@
 //!
 //! All times are estimates. They only choose among nodes that may start; the budgets themselves decide about each eviction.
 
+use drainplan_model::api::NodePhase;
+use drainplan_model::cluster::{Node, Pdb, Pod, PreStop, Startup, Text};
 use foldhash::HashMap;
 
-use crate::api::NodePhase;
-use crate::cluster::{Node, Pdb, Pod, PreStop, Startup, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 

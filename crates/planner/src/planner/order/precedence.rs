@@ -9,13 +9,13 @@
 
 use std::cell::OnceCell;
 
+use drainplan_explain::budget;
+use drainplan_model::api::WaitFor;
+use drainplan_model::cluster::Text;
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
 use super::{canaries, domains, upgrades};
-use crate::api::WaitFor;
-use crate::budget;
-use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::needs::selection::fault_on;

@@ -1,9 +1,9 @@
 //! The order in which plans may take free slots.
 
+use drainplan_model::api::NeedState;
+use drainplan_model::cluster::Cluster;
 use jiff::Timestamp;
 
-use crate::api::NeedState;
-use crate::cluster::Cluster;
 use crate::planner::needs::selection::fault_on;
 use crate::planner::stored::plan_state::KnownPlan;
 

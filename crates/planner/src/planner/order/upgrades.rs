@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::api::{DrainPlanSpec, NodePhase, WaitFor};
-use crate::cluster::Node;
+use drainplan_model::api::{DrainPlanSpec, NodePhase, WaitFor};
+use drainplan_model::cluster::Node;
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 

@@ -3,10 +3,10 @@
 //! A custom controller that binds a pod to one node keeps a pod there, like a DaemonSet. A command leaves every pod that has come
 //! back, and says so.
 
+use drainplan_model::api::{NodePhase, Problem, WarningReason};
+use drainplan_model::cluster::Pod;
 use jiff::Timestamp;
 
-use crate::api::{NodePhase, Problem, WarningReason};
-use crate::cluster::Pod;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;

@@ -6,11 +6,11 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{DrainPlanSpec, Outlook};
+use drainplan_model::cluster::{Cluster, Node, Pod, PodKey, Text};
 use foldhash::HashSet;
 use jiff::Timestamp;
 
-use crate::api::{DrainPlanSpec, Outlook};
-use crate::cluster::{Cluster, Node, Pod, PodKey, Text};
 use crate::planner::context::Context;
 use crate::planner::decision::request::Request;
 use crate::planner::stored::keepers;

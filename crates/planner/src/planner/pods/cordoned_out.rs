@@ -3,13 +3,13 @@
 //! Say the pods of a log DaemonSet are Ready only while their store answers, and the store has a local volume on `b`. When `b` is
 //! drained, those pods lose their readiness on all nodes. The update of `a` is not the cause, and `b` must not wait for `a`.
 
+use drainplan_explain::scheduler::{fits_when_back, is_tied_to};
+use drainplan_model::cluster::{Node, Pod, Text};
 use jiff::Timestamp;
 
 use super::moved_owners::awaited_pods;
-use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::{Context, CordonedOut};
 use crate::planner::stored::plan_state::PlanState;
-use crate::scheduler::{fits_when_back, is_tied_to};
 
 /// Returns the evicted pod that a DaemonSet pod probably lacks: its DaemonSet has lost readiness since that drain began, also on a
 /// node that has had no recent maintenance.

@@ -3,13 +3,13 @@
 //! This is the last resort: a deletion passes all budgets, and keeps only their quorums. So a plan deletes only pods that it would also
 //! evict, and only in namespaces whose label allows it. The status of the node says first that the deletion begins.
 
+use drainplan_explain::explain::{Treatment, Wait, allows_deletions};
+use drainplan_explain::memory::{Permission, Right};
+use drainplan_model::api::{OnNodeTimeout, Outlook, Reason, after};
+use drainplan_model::cluster::{Node, Pod, Text};
 use jiff::Timestamp;
 
 use super::controller_pod::is_own;
-use crate::api::{OnNodeTimeout, Outlook, Reason, after};
-use crate::cluster::{Node, Pod, Text};
-use crate::explain::{Treatment, Wait, allows_deletions};
-use crate::memory::{Permission, Right};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;

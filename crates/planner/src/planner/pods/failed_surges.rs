@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
-use crate::api::{Message, NodeFate, Outlook, RemedyKind};
-use crate::cluster::{Node, Pod};
-use crate::explain::{Owners, Wait, awaits_eviction};
+use drainplan_explain::explain::{Owners, Wait, awaits_eviction};
+use drainplan_explain::scheduler::ExtraRoom;
+use drainplan_model::api::{Message, NodeFate, Outlook, RemedyKind};
+use drainplan_model::cluster::{Node, Pod};
+
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::scheduler::ExtraRoom;
 
 /// Explains pods whose move has failed, or whose move or restart cannot begin.
 pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut EvictablePods) {

@@ -4,10 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::api::{Outlook, PodPolicy, Reason};
-use crate::budget;
-use crate::cluster::{BudgetKey, Pdb, Text};
-use crate::explain::{Judgement, Treatment, Wait};
+use drainplan_explain::budget;
+use drainplan_explain::explain::{Judgement, Treatment, Wait};
+use drainplan_model::api::{Outlook, PodPolicy, Reason};
+use drainplan_model::cluster::{BudgetKey, Pdb, Text};
+
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::messages;

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Treatment, Wait};
+use drainplan_model::api::{Outlook, PodAction, PodPolicy, PodRule, Reason, after};
+use drainplan_model::cluster::{Node, Pod};
+
 use super::controller_pod::{self, is_own};
 use super::{accepted_returns, deletions, failed_surges, finished_pods};
-use crate::api::{Outlook, PodAction, PodPolicy, PodRule, Reason, after};
-use crate::cluster::{Node, Pod};
-use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;

@@ -3,9 +3,9 @@
 //! The load balancer sends requests to their node for a while after they are gone. So with `afterDrain.leaveLoadBalancers` the node
 //! is excluded at the start of its drain, and these pods stay for that time.
 
+use drainplan_model::cluster::{LoadBalancer, Node, Pod};
 use jiff::SignedDuration;
 
-use crate::cluster::{LoadBalancer, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;

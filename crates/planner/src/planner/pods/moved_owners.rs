@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::budget::{self, DesiredReplicas, Moved, desired_replicas};
+use drainplan_model::api::{DrainPlan, DrainPlanSpec, MovedOwner, after};
+use drainplan_model::cluster::{Cluster, Node, OwnerRef, Pod, Text};
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlan, DrainPlanSpec, MovedOwner, after};
-use crate::budget::{self, DesiredReplicas, Moved, desired_replicas};
-use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::draft::plan::PlanDraft;

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::Treatment;
+use drainplan_model::api::MovedOwner;
+use drainplan_model::cluster::{Cluster, Node, Pod};
+
 use super::{judge, moved_owners};
-use crate::api::MovedOwner;
-use crate::cluster::{Cluster, Node, Pod};
-use crate::explain::Treatment;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;

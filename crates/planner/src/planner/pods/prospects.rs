@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::budget;
+use drainplan_explain::explain::Wait;
+use drainplan_model::api::Reason;
+use drainplan_model::cluster::Pod;
 use jiff::SignedDuration;
 
 use super::deletions;
-use crate::api::Reason;
-use crate::budget;
-use crate::cluster::Pod;
-use crate::explain::Wait;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;

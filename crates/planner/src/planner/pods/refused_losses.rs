@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_explain::explain::{Clock, Explainer, PodLoss};
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::words::MAX_NAMES;
+use drainplan_model::api::{DrainPlanSpec, Loss, Message, PodPolicy, Problem};
+use drainplan_model::cluster::{Cluster, Pod, RestartPolicy};
 use jiff::Timestamp;
 
 use super::impact::{is_hook_of_chart, workload_name};
 use super::workload_rule::WorkloadRule;
-use crate::api::words::MAX_NAMES;
-use crate::api::{DrainPlanSpec, Loss, Message, PodPolicy, Problem};
-use crate::cluster::{Cluster, Pod, RestartPolicy};
-use crate::explain::{Clock, Explainer, PodLoss};
-use crate::memory::Memory;
 use crate::planner::decision::input::Settings;
 use crate::planner::messages::{losses, remedies};
 

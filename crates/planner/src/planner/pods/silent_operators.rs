@@ -4,12 +4,12 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_explain::budget;
+use drainplan_explain::explain::{is_denied, may_be_storage};
+use drainplan_model::api::{DrainPlanSpec, Message, Reason, UnansweredNode, after};
+use drainplan_model::cluster::{Cluster, Node, OwnerRef, Pod};
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlanSpec, Message, Reason, UnansweredNode, after};
-use crate::budget;
-use crate::cluster::{Cluster, Node, OwnerRef, Pod};
-use crate::explain::{is_denied, may_be_storage};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;

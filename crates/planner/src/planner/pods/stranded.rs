@@ -12,17 +12,18 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::budget;
+use drainplan_explain::explain::{Wait, expects_operator};
+use drainplan_explain::scheduler::{is_tied_to, may_get_new_node, without_node_among, without_other_node};
+use drainplan_model::api::{OnNodeTimeout, Reason};
+use drainplan_model::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
+
 use super::moving_pods::nodes_afterwards;
-use crate::api::{OnNodeTimeout, Reason};
-use crate::budget;
-use crate::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
-use crate::explain::{Wait, expects_operator};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::stored::plan_state::NodeState;
-use crate::scheduler::{is_tied_to, may_get_new_node, without_node_among, without_other_node};
 
 /// In larger clusters the search for room would delay decisions. Only tied pods count there.
 pub const MAX_NODES: usize = 500;

@@ -3,8 +3,9 @@
 //! A VolumeAttachment can outlive its volume, and no eviction removes it then. So an attachment that nothing used at the start of the
 //! drain holds the node only while the kubelet reports its volume in use.
 
-use crate::api::DrainPlanSpec;
-use crate::cluster::{Cluster, Node, VolumeAttachment, VolumeUsers};
+use drainplan_model::api::DrainPlanSpec;
+use drainplan_model::cluster::{Cluster, Node, VolumeAttachment, VolumeUsers};
+
 use crate::planner::messages;
 use crate::planner::stored::plan_state::NodeState;
 

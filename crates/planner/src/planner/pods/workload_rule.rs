@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::api::{Loss, names};
-use crate::cluster::{Cluster, Operator, Pod, Requirement, Selector, Text};
+use drainplan_model::api::{Loss, names};
+use drainplan_model::cluster::{Cluster, Operator, Pod, Requirement, Selector, Text};
 
 /// The labels by which charts and people name a workload.
 const NAMING: [&str; 9] = [

@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Clock, PodLoss, Wait};
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::words::list;
+use drainplan_model::api::{DrainPlan, EventReason, PlanPhase, condition};
+use drainplan_model::cluster::{Cluster, Node, OwnerRef, Pod, Text};
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use crate::api::words::list;
-use crate::api::{DrainPlan, EventReason, PlanPhase, condition};
-use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
-use crate::explain::{Clock, PodLoss, Wait};
-use crate::memory::Memory;
 use crate::planner::context::Context;
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::decision::input::Settings;

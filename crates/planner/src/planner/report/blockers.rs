@@ -1,9 +1,10 @@
 //! `status.blockedOn` and `status.stoppedBy`: what holds a plan now. The rest of a status may describe a run that has ended.
 
+use drainplan_model::api::words::count;
+use drainplan_model::api::{DrainPlanStatus, NodeStatus, Outlook, PlanPhase, StoppingNode, WaitingPod};
+use drainplan_model::cluster::PodKey;
+
 use super::counts;
-use crate::api::words::count;
-use crate::api::{DrainPlanStatus, NodeStatus, Outlook, PlanPhase, StoppingNode, WaitingPod};
-use crate::cluster::PodKey;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 

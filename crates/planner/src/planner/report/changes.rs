@@ -7,11 +7,12 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use super::team_events::holds_up;
-use crate::api::{
+use drainplan_model::api::{
     CheckStatus, DrainPlanStatus, JobStatus, NeedState, NodeNeed, NodePhase, NodeReason, NodeStatus, Outlook,
     PlanPhase, Problem, Reason, StallReason, StoppingNode, WaitingPod, WarningReason, YieldedNode,
 };
+
+use super::team_events::holds_up;
 
 /// How many changes about waiting pods one list has.
 const MAX_POD_CHANGES: usize = 10;

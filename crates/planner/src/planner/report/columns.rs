@@ -1,7 +1,8 @@
 //! `status.columns`: the phase and the reason of the wait for `kubectl get`, or better words where these would mislead.
 
-use crate::api::words::instant;
-use crate::api::{Columns, DrainPlanStatus, NodeReason, PlanPhase, WaitingFor};
+use drainplan_model::api::words::instant;
+use drainplan_model::api::{Columns, DrainPlanStatus, NodeReason, PlanPhase, WaitingFor};
+
 use crate::planner::draft::plan::PlanDraft;
 
 /// Fills the empty columns from their fields. The status of an ended plan may be from a release that has left them empty.

@@ -1,15 +1,15 @@
 //! The conditions of a plan. As kstatus wants it, `Reconciling` and `Stalled` exist only while they are true.
 
+use drainplan_explain::explain::NOT_FORESEEN;
+use drainplan_explain::memory::ExpectedCourse;
+use drainplan_model::api::{
+    DrainPlanStatus, NodeReason, NodeStatus, Outlook, PlanPhase, PlanWarning, StallReason, WaitingPod,
+    condition,
+};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 
 use super::{problems, summary};
-use crate::api::{
-    DrainPlanStatus, NodeReason, NodeStatus, Outlook, PlanPhase, PlanWarning, StallReason, WaitingPod,
-    condition,
-};
-use crate::explain::NOT_FORESEEN;
-use crate::memory::ExpectedCourse;
 use crate::planner::draft::evictable_pods::{JudgedPod, rank_in_status};
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::hold::Scope;

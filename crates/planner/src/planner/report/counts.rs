@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use crate::api::{
+use drainplan_explain::budget::Numbers;
+pub use drainplan_model::api::words::number;
+use drainplan_model::api::{
     BudgetNumbers, BudgetStatus, NodeCounts, NodePhase, NodeReason, NodeStatus, Outlook, PodCounts, Reason,
 };
-use crate::budget::Numbers;
-use crate::cluster::{BudgetKey, Text};
+use drainplan_model::cluster::{BudgetKey, Text};
+
 use crate::planner::context::Context;
 use crate::planner::decision::output::Waits;
 use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::stored::plan_state::NodeState;
-
-pub use crate::api::words::number;
 
 /// Counts the nodes by phase.
 pub fn nodes(draft: &PlanDraft<'_>) -> NodeCounts {

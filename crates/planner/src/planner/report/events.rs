@@ -1,13 +1,14 @@
 //! Events: the wording of each of the [`changes`] between two statuses. So there is an event exactly when something has changed.
 
-use super::changes::{self, Change};
-use super::conditions::ENDING;
-use super::team_events;
-use crate::api::{
+use drainplan_model::api::{
     DrainPlanStatus, EventReason, JobPhase, JobStatus, NodePhase, NodeReason, NodeStatus, PlanPhase,
     StallReason, WaitingPod, WarningReason, condition,
 };
-use crate::cluster::Node;
+use drainplan_model::cluster::Node;
+
+use super::changes::{self, Change};
+use super::conditions::ENDING;
+use super::team_events;
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::maintenance::status::ListedMaintenance;
 use crate::planner::messages;

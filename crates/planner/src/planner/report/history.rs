@@ -1,12 +1,12 @@
 //! What a status keeps for the morning after: the longest wait of each node, and the last runs. No decision reads it.
 
-use jiff::Timestamp;
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
-
-use crate::api::{
+use drainplan_model::api::{
     DrainPlanSpec, DrainPlanStatus, LastRun, LongestWait, NodePhase, NodeStage, NodeStatus, NodeUpdate,
     WaitFor, WaitingPod,
 };
+use jiff::Timestamp;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+
 use crate::planner::context::Context;
 use crate::planner::maintenance::record::Versions;
 use crate::planner::messages;

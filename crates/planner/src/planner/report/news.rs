@@ -1,17 +1,17 @@
 //! What is worth a chat message. `status.reported` lists the problems that have had one, so that neither the next attempt nor the next
 //! leader repeats it.
 
+use drainplan_model::api::{
+    DrainPlan, DrainPlanStatus, NeedState, NodeNeed, NodePhase, NodeReason, NodeStatus, PlanPhase, Problem,
+    ProblemReason, ProblemSeverity, ReportedProblem, StallReason, StopEnd, StoppingNode, WarningReason,
+    after,
+};
 use jiff::{SignedDuration, Timestamp};
 
 use super::changes::{self, Change};
 use super::notice::{Notice, done_nodes, end_of_run, start_of_run};
 use super::problems::of_ended_run;
 use super::{events, usual_impact};
-use crate::api::{
-    DrainPlan, DrainPlanStatus, NeedState, NodeNeed, NodePhase, NodeReason, NodeStatus, PlanPhase, Problem,
-    ProblemReason, ProblemSeverity, ReportedProblem, StallReason, StopEnd, StoppingNode, WarningReason,
-    after,
-};
 use crate::planner::decision::event::PlanEvent;
 use crate::planner::messages;
 use crate::planner::stored::seconds::as_stored;

@@ -1,14 +1,14 @@
 //! Which nodes are patched, and why not the others? The past comes from the record on each Node, and the future from the plans.
 
+use drainplan_model::api::{
+    DrainPlan, DrainPlanStatus, Message, NeedState, NodeNeed, NodePhase, NodeReason, NodeStatus, Outlook,
+    Problem, ProblemReason, StallReason, WaitFor, WarningReason, compose, condition, names,
+};
+use drainplan_model::cluster::{Claim, Cluster, Node};
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 use serde::Serialize;
 
-use crate::api::{
-    DrainPlan, DrainPlanStatus, Message, NeedState, NodeNeed, NodePhase, NodeReason, NodeStatus, Outlook,
-    Problem, ProblemReason, StallReason, WaitFor, WarningReason, compose, condition, names,
-};
-use crate::cluster::{Claim, Cluster, Node};
 use crate::planner::cordon::report::CordonedNode;
 use crate::planner::draft::evictable_pods::rank_in_status;
 use crate::planner::maintenance::record::{NodeRecord, reboot_required_since};

@@ -1,7 +1,8 @@
 //! One chat message about a plan, before it gets the format of a service.
 
-use crate::api::words::{count, span};
-use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeStatus, Problem, compose};
+use drainplan_model::api::words::{count, span};
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeStatus, Problem, compose};
+
 use crate::planner::maintenance::record::Requester;
 
 /// How many bytes the names of nodes may have at the end of a run. They fill one line of a message.

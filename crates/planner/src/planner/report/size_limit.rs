@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use jiff::{SignedDuration, Timestamp};
-
-use crate::api::{
+use drainplan_model::api::{
     DrainPlanStatus, Message, NewNodes, NodePhase, NodeReason, NodeStatus, Problem, Problems,
     SurgedDeployment,
 };
+use jiff::{SignedDuration, Timestamp};
+
 use crate::planner::health::{admission, daemon_pods};
 use crate::planner::messages;
 use crate::planner::pods::moved_owners;

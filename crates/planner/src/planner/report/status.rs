@@ -6,20 +6,20 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{PodLoss, Wait};
+use drainplan_explain::memory::ExpectedCourse;
+use drainplan_model::api::{
+    CheckResult, CheckStatus, DrainPlanStatus, LastRun, Message, Needs, NodePhase, NodeReason, NodeStage,
+    NodeStatus, Notes, PlanPhase, Problem, ProblemReason, Problems, StallReason, WaitingFor, WaitingPod,
+    WarningReason, compose, condition, names,
+};
+use drainplan_model::cluster::Text;
 use foldhash::{HashMap, HashMapExt as _};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::counts::{self, number};
 use super::{blockers, columns, conditions, history, problems, size_limit};
-use crate::api::{
-    CheckResult, CheckStatus, DrainPlanStatus, LastRun, Message, Needs, NodePhase, NodeReason, NodeStage,
-    NodeStatus, Notes, PlanPhase, Problem, ProblemReason, Problems, StallReason, WaitingFor, WaitingPod,
-    WarningReason, compose, condition, names,
-};
-use crate::cluster::Text;
-use crate::explain::{PodLoss, Wait};
-use crate::memory::ExpectedCourse;
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::findings::{Stall, Stop};

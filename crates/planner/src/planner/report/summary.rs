@@ -1,7 +1,8 @@
 //! The messages of conditions: some numbers, and then the problems of the status.
 
-use crate::api::{DrainPlanStatus, NodeReason, Problem};
-use crate::cluster::Text;
+use drainplan_model::api::{DrainPlanStatus, NodeReason, Problem};
+use drainplan_model::cluster::Text;
+
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;

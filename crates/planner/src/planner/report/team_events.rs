@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::{
+use drainplan_model::api::{
     DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, Reason, RemedyKind, WaitingPod,
 };
+
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::messages;
 

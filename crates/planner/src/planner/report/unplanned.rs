@@ -1,8 +1,9 @@
 //! Nodes that need a reboot, and that no plan would reboot. No status can tell of them, because their plan may be deleted.
 
-use crate::api::words::{count, list, plural};
-use crate::api::{DrainPlan, Message, Problem, Remedy, WaitFor, compose, names};
-use crate::cluster::{Cluster, Node, Text};
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{DrainPlan, Message, Problem, Remedy, WaitFor, compose, names};
+use drainplan_model::cluster::{Cluster, Node, Text};
+
 use crate::planner::messages::remedies;
 use crate::planner::needs::selection::{selects, shows};
 

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::{
+    BudgetStatus, DrainPlanStatus, NeedState, Needs, NodeNeed, NodePhase, Problem, ProblemReason,
+};
 use foldhash::HashMap;
 
 use super::conditions;
 use super::status::phase;
-use crate::api::{
-    BudgetStatus, DrainPlanStatus, NeedState, Needs, NodeNeed, NodePhase, Problem, ProblemReason,
-};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::pods::moved_owners;
 use crate::planner::stored::plan_state::PlanState;

@@ -5,9 +5,9 @@
 
 use std::hash::Hasher as _;
 
+use drainplan_model::api::{DrainPlanStatus, ImpactKind, PlanPhase, Problem, ReportedProblem};
 use jiff::Timestamp;
 
-use crate::api::{DrainPlanStatus, ImpactKind, PlanPhase, Problem, ReportedProblem};
 use crate::planner::stored::seconds::as_stored;
 
 /// Returns the kind of an entry about an impact. The entry for the chat has no checksum.

@@ -1,7 +1,8 @@
 //! The steps of one plan in one decision: everything but the choice of evictions, which all plans share.
 
+use drainplan_model::api::{PlanPhase, Problem, WarningReason};
+
 use super::{in_progress, plan_end, preflight, prepare, standing, start, targets, warn};
-use crate::api::{PlanPhase, Problem, WarningReason};
 use crate::planner::context::Context;
 use crate::planner::draft::node_health::NodeHealth;
 use crate::planner::draft::plan::PlanDraft;

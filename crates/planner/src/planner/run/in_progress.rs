@@ -1,10 +1,10 @@
 //! Gives each node in progress its step, and puts the results into the plan.
 
+use drainplan_model::api::{NodePhase, NodeReason, YieldedNode};
+use drainplan_model::cluster::{Claim, Text};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{NodePhase, NodeReason, YieldedNode};
-use crate::cluster::{Claim, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::autoscaler;
 use crate::planner::decision::request::Request;

@@ -3,7 +3,8 @@
 //! A plan that ends early releases the nodes that it drains. Somebody works on the nodes in maintenance: these keep their own
 //! deadlines, and the plan ends with the last of them.
 
-use crate::api::{Message, NodePhase, NodeReason, PlanPhase, StallReason, after, compose};
+use drainplan_model::api::{Message, NodePhase, NodeReason, PlanPhase, StallReason, after, compose};
+
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::hold::{Ends, Hold, Scope};

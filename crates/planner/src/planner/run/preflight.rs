@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_model::api::{NodeReason, condition};
+use drainplan_model::cluster::{Node, Text};
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{NodeReason, condition};
-use crate::cluster::{Node, Text};
 use crate::planner::cache::long_preflight::{CheckedNode, LongPreflight};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};

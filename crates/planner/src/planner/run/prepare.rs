@@ -1,8 +1,9 @@
 //! The first steps of a plan, which fill in its findings.
 
+use drainplan_model::api::{AfterDrain, Problem, StallReason, WarningReason};
+use drainplan_model::cluster::Text;
+
 use super::targets;
-use crate::api::{AfterDrain, Problem, StallReason, WarningReason};
-use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::plan::PlanDraft;

@@ -3,7 +3,8 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::cluster::Node;
+use drainplan_model::cluster::Node;
+
 use crate::planner::context::Context;
 use crate::planner::draft::hold::Moment;
 use crate::planner::draft::plan::PlanDraft;

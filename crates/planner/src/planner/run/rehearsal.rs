@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::explain::Wait;
+use drainplan_explain::memory::ExpectedCourse;
+use drainplan_model::api::{
+    CheckResult, DrainPlan, DrainPlanSpec, NodeReason, Problem, StallReason, WarningReason, after,
+};
+use drainplan_model::cluster::{Node, Pod, Text};
 use jiff::{SignedDuration, Timestamp};
 
 use super::preflight;
-use crate::api::{
-    CheckResult, DrainPlan, DrainPlanSpec, NodeReason, Problem, StallReason, WarningReason, after,
-};
-use crate::cluster::{Node, Pod, Text};
-use crate::explain::Wait;
-use crate::memory::ExpectedCourse;
 use crate::planner::cache::known_rehearsal::{KnownRehearsal, Obstacle};
 use crate::planner::cache::long_preflight::CheckedNode;
 use crate::planner::context::Context;

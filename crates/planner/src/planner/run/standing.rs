@@ -1,6 +1,7 @@
 //! `repeat: WhenNeeded`: when the next run starts.
 
-use crate::api::{NodePhase, NodeReason, PlanPhase, WarningReason, after, condition};
+use drainplan_model::api::{NodePhase, NodeReason, PlanPhase, WarningReason, after, condition};
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::{kured, soak};

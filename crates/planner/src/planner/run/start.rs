@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use jiff::{SignedDuration, Timestamp};
-
-use super::queue::Queue;
-use crate::api::{
+use drainplan_model::api::{
     CanaryPhase, DrainPlanSpec, JobStep, NodeReason, NodeStage, Problem, StallReason, WarningReason, after,
     compose,
 };
-use crate::cluster::{Node, Pod, Text};
+use drainplan_model::cluster::{Node, Pod, Text};
+use jiff::{SignedDuration, Timestamp};
+
+use super::queue::Queue;
 use crate::planner::cache::known_capacity::ShutNode;
 use crate::planner::cache::last_search::LastSearch;
 use crate::planner::context::{Context, Holder};

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::api::{NodeReason, StallReason, compose};
-use crate::cluster::Text;
+use drainplan_model::api::{NodeReason, StallReason, compose};
+use drainplan_model::cluster::Text;
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::lifecycle;

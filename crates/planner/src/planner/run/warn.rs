@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{MovedOwner, NodePhase, PlanPhase, Problem, ProblemReason, WarningReason};
+
 use super::rehearsal;
-use crate::api::{MovedOwner, NodePhase, PlanPhase, Problem, ProblemReason, WarningReason};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::kured;

@@ -1,7 +1,7 @@
 //! The entries of `status.jobs`.
 
-use crate::api::{JobStatus, JobStep};
-use crate::cluster::Pod;
+use drainplan_model::api::{JobStatus, JobStep};
+use drainplan_model::cluster::Pod;
 
 /// Returns the Job of a node for a step.
 pub fn find<'j>(jobs: &'j [JobStatus], node: &str, step: JobStep) -> Option<&'j JobStatus> {

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::{NodeSignal, names, visible_line};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::last_result::{Outcome, Record};
-use crate::api::{NodeSignal, names, visible_line};
-use crate::cluster::{Claim, Node};
 
 /// The annotations that name the keepers.
 pub const MARKS: [&str; 4] =

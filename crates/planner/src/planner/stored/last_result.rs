@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::hash::Hasher as _;
 
+use drainplan_model::api::{DrainPlanSpec, NodePhase, NodeReason, migration, names};
+use drainplan_model::cluster::Node;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::plan_state::NodeState;
-use crate::api::{DrainPlanSpec, NodePhase, NodeReason, migration, names};
-use crate::cluster::Node;
 
 /// How many plans a node remembers.
 const MAX_PLANS: usize = 10;

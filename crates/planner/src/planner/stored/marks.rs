@@ -2,8 +2,8 @@
 //!
 //! The annotation `drainplan.dev/marks` lists those of other programs that a plan has set. Only these are removed.
 
-use crate::api::{DrainPlanSpec, names};
-use crate::cluster::Node;
+use drainplan_model::api::{DrainPlanSpec, names};
+use drainplan_model::cluster::Node;
 
 /// The value of all marks.
 pub const VALUE: &str = "true";

@@ -1,6 +1,6 @@
 //! What survives a restart? The state in the status of each plan, and the marks on each Node.
 //!
-//! A [`Claim`](crate::cluster::Claim) says which plan works on a node, and [`keepers`] who else wants it cordoned. `maintenance/` has the request for its work, and
+//! A [`Claim`](drainplan_model::cluster::Claim) says which plan works on a node, and [`keepers`] who else wants it cordoned. `maintenance/` has the request for its work, and
 //! the record of its last maintenance.
 
 pub mod fields;

@@ -4,16 +4,15 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use jiff::Timestamp;
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
-
-use crate::api::{
+use drainplan_model::api::{
     CanaryPhase, DrainPlan, DrainPlanStatus, JobStatus, LastRun, MaintainedNode, MaintenanceStatus, Message,
     MovedOwner, NewNodes, NodeNames, NodePhase, NodeReason, NodeStage, NodeStatus, PlanPhase, Predictions,
     Problem, ReturnedPod, SurgedDeployment, UnansweredNode, WarningReason, WorseNode, YieldedNode, migration,
     names,
 };
-use crate::cluster::{Claim, Node, Text};
+use drainplan_model::cluster::{Claim, Node, Text};
+use jiff::Timestamp;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 /// How many warnings a status lists.
 pub const MAX_WARNINGS: usize = 10;

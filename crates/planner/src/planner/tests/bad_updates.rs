@@ -1,9 +1,10 @@
 //! Once a node shows a bad update, no further node starts.
 
+use drainplan_model::api::IntOrPercent;
+use drainplan_model::cluster::Resources;
+
 use super::machines::*;
 use super::*;
-use crate::api::IntOrPercent;
-use crate::cluster::Resources;
 
 /// Returns the plan of docs/guides/reboots.md, with changes to its spec.
 pub fn weekly_spec(changes: &Value) -> Value {

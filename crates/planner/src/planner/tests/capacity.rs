@@ -1,8 +1,9 @@
 //! `pace.awaitCapacity`.
 
+use drainplan_model::cluster::{NodeTerm, PersistentVolume, Placement, PodKey, Resources};
+
 use super::fastest::ready_message;
 use super::*;
-use crate::cluster::{NodeTerm, PersistentVolume, Placement, PodKey, Resources};
 
 fn cpus(cpus: i64) -> Resources {
     Resources::new([("cpu".into(), cpus * 1000)])

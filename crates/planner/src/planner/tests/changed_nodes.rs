@@ -1,9 +1,10 @@
 //! A node is back only if its pods could run there again.
 
+use drainplan_model::cluster::{NodeTerm, PersistentVolume, Placement, Taint};
+
 use super::bad_updates::weekly_spec;
 use super::machines::*;
 use super::*;
-use crate::cluster::{NodeTerm, PersistentVolume, Placement, Taint};
 
 const NODES: [&str; 3] = ["a", "b", "c"];
 

@@ -1,9 +1,10 @@
 //! `spec.checks`.
 
+use drainplan_explain::memory::{CheckAnswer, CheckQuery};
+use drainplan_model::api::{CheckResult, condition};
+
 use super::machines::*;
 use super::*;
-use crate::api::{CheckResult, condition};
-use crate::memory::{CheckAnswer, CheckQuery};
 
 /// Two nodes that are released by hand, and a check that must pass for a minute.
 fn checked(changes: &Value) -> World {
@@ -104,7 +105,7 @@ fn an_old_result_blocks_and_a_restart_keeps_the_deadline() {
     world.answer = None;
     world.after(200);
     world.ready_has("check ceph does not pass: it has had no recent result");
-    world.memory.probes = crate::memory::CheckAnswers::default();
+    world.memory.probes = drainplan_explain::memory::CheckAnswers::default();
     world.after(370);
     assert_eq!(world.phase("p"), PlanPhase::Failed);
 }

@@ -181,7 +181,7 @@ fn two_simultaneous_plans_claim_a_node_once() {
 #[test]
 fn does_not_start_a_node_that_another_tool_removes() {
     let mut world = World::new().node("a").plan("p", &over(&["a"], &json!({})));
-    let taint = crate::cluster::Taint {
+    let taint = drainplan_model::cluster::Taint {
         key: "ToBeDeletedByClusterAutoscaler".into(),
         value: "1".into(),
         effect: "NoSchedule".into(),

@@ -51,7 +51,8 @@ fn does_not_touch_what_belongs_to_plans() {
     world.set_node("b", |node| {
         node.unschedulable = true;
         node.annotations.insert(names::CLAIM.into(), "kernel/uid-kernel/1/2027-01-15T07:00:00Z".into());
-        node.taints.push(crate::cluster::Taint { key: names::PENDING_TAINT.into(), ..Default::default() });
+        node.taints
+            .push(drainplan_model::cluster::Taint { key: names::PENDING_TAINT.into(), ..Default::default() });
     });
     world.edit_plan("alice@host", |plan| plan.spec.nodes.names.push("b".to_owned()));
     world.wait(600);

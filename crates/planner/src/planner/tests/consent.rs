@@ -1,9 +1,10 @@
 //! `pods.rules[].allow`, and the rules that previews print.
 
+use drainplan_model::api::PodRule;
+use drainplan_model::cluster::Protection;
+
 use super::losses::{evicted, host_data, with_database};
 use super::*;
-use crate::api::PodRule;
-use crate::cluster::Protection;
 use crate::planner::refused_losses;
 
 type Edit = fn(&mut Pod);
@@ -106,7 +107,7 @@ fn a_waiting_plan_has_the_rules_of_all_its_nodes() {
 }
 
 fn rules_in(lines: &[String]) -> Vec<PodRule> {
-    let json = crate::cluster::yaml_documents(&lines.join("\n")).next().unwrap().unwrap();
+    let json = drainplan_model::cluster::yaml_documents(&lines.join("\n")).next().unwrap().unwrap();
     serde_json::from_str(&json).unwrap()
 }
 

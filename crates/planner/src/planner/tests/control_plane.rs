@@ -224,7 +224,7 @@ fn the_labels_of_the_controller_keep_no_pod_of_a_tenant_on_the_only_node() {
         pod.labels = Labels::new(labels.map(|(key, value)| (key.into(), value.into())));
     });
     world.settings.own_pod =
-        Some(crate::cluster::PodKey { namespace: "drainplan-system".into(), name: "own".into() });
+        Some(drainplan_model::cluster::PodKey { namespace: "drainplan-system".into(), name: "own".into() });
     world.run(None);
     assert_eq!(world.evicted, ["web-0"]);
 }

@@ -1,7 +1,8 @@
 //! The pod that the controller runs in.
 
+use drainplan_model::cluster::PodKey;
+
 use super::*;
-use crate::cluster::PodKey;
 
 fn key(name: &str) -> PodKey {
     PodKey { namespace: "shop".into(), name: name.into() }
@@ -129,7 +130,7 @@ fn keeps_the_controller_pod_if_it_fits_no_other_node() {
         |node| node.unschedulable = true,
         |node| node.ready = "Unknown".into(),
         |node| {
-            node.taints.push(crate::cluster::Taint {
+            node.taints.push(drainplan_model::cluster::Taint {
                 key: "gpu".into(),
                 value: "".into(),
                 effect: "NoSchedule".into(),
@@ -147,7 +148,10 @@ fn keeps_the_controller_pod_if_it_fits_no_other_node() {
         let node = world.node_status("p", "a").clone();
         assert_eq!((node.reason.as_deref(), world.changes.len()), (Some("Blocked"), 0));
         let own = node.waiting.iter().find(|pod| pod.pod == "drainplan-0").unwrap();
-        assert_eq!((own.reason.as_str(), own.outlook), ("ReturnsToNode", crate::api::Outlook::NeverClears));
+        assert_eq!(
+            (own.reason.as_str(), own.outlook),
+            ("ReturnsToNode", drainplan_model::api::Outlook::NeverClears)
+        );
         assert!(own.message.contains("nobody would uncordon this node"), "{}", own.message);
         world.set_node("b", |node| *node = new_node("b"));
         world.run(Some("b"));
@@ -179,7 +183,10 @@ fn the_controller_pod_waits_for_a_node_of_a_plan() {
     }
     assert_eq!(evictions(&world.step()), ["web-0"]);
     let own = &world.node_status("p", "a").waiting[0];
-    assert_eq!((own.reason.as_str(), own.outlook), ("ReturnsToNode", crate::api::Outlook::MayClear));
+    assert_eq!(
+        (own.reason.as_str(), own.outlook),
+        ("ReturnsToNode", drainplan_model::api::Outlook::MayClear)
+    );
     world.replace_going(None);
     world.run(Some("b"));
     assert_eq!((world.phase("p"), world.evicted.len()), (PlanPhase::Completed, 2));

@@ -44,7 +44,7 @@ fn the_author_of_a_plan_can_override_the_budget_of_a_broken_daemon_set() {
     world.assert_says("repair it, or set spec.pods.daemonSetBudgets: Ignore");
     world.edit_plan("p", |plan| {
         plan.spec.pods.get_or_insert_default().daemon_set_budgets =
-            Some(crate::api::DaemonSetBudgets::Ignore);
+            Some(drainplan_model::api::DaemonSetBudgets::Ignore);
     });
     world.run(None);
     assert!(["a", "b", "c"].iter().all(|node| world.announced(node)));

@@ -1,9 +1,10 @@
 //! Databases whose operator switches over to another primary, as CloudNativePG does.
 
+use drainplan_model::api::condition;
+use drainplan_model::cluster::Scale;
+
 use super::machines::*;
 use super::*;
-use crate::api::condition;
-use crate::cluster::Scale;
 
 /// Returns three nodes, the operator's pod on node a, and a database with instances on these nodes. The first is the primary.
 fn database(nodes: &[&str]) -> World {
@@ -196,7 +197,7 @@ fn the_primary_is_cordoned_when_the_new_replica_has_its_role() {
                 ready: true,
                 ..pod.clone()
             };
-            pod.running.ready_since = crate::cluster::Running::seconds(now);
+            pod.running.ready_since = drainplan_model::cluster::Running::seconds(now);
         });
         later(&mut world, 0);
         later(&mut world, 299);

@@ -1,7 +1,8 @@
 //! Nodes that wait on each other's budgets.
 
+use drainplan_model::cluster::{ContainerTrouble, Placement};
+
 use super::*;
-use crate::cluster::{ContainerTrouble, Placement};
 
 /// Ended pods are created again, and bound to a node that is not cordoned and has no pod of the same service.
 fn reschedule(world: &mut World, nodes: &[&str]) {

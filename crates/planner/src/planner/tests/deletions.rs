@@ -1,10 +1,11 @@
 //! Pods that are deleted at the deadline of their node.
 
+use drainplan_model::api::Outlook;
+use drainplan_model::cluster::Deletion;
+
 use super::helpers::crash;
 use super::surge::NOTHING;
 use super::*;
-use crate::api::Outlook;
-use crate::cluster::Deletion;
 use crate::planner::{PodDeletion, Subject};
 
 impl World {

@@ -1,7 +1,8 @@
 //! The hint that the fastest order would end sooner.
 
+use drainplan_explain::memory::{ExpectedCourse, Saving};
+
 use super::*;
-use crate::memory::{ExpectedCourse, Saving};
 use crate::planner::{Severity, events_between};
 
 /// Decides with this result of a simulation, and returns the events about the order.
@@ -38,7 +39,7 @@ fn a_run_by_name_says_once_what_the_fastest_order_saves() {
     );
 
     world.edit_plan("p", |plan| {
-        plan.spec.pace.get_or_insert_default().order = Some(crate::api::NodeOrder::Fastest);
+        plan.spec.pace.get_or_insert_default().order = Some(drainplan_model::api::NodeOrder::Fastest);
     });
     assert_eq!(step(&mut world, 1, 900), []);
     assert_eq!(world.status("p").warnings, []);

@@ -1,7 +1,8 @@
 //! `pace.order: Fastest`.
 
+use drainplan_model::cluster::ContainerTrouble;
+
 use super::*;
-use crate::cluster::ContainerTrouble;
 
 /// Returns the nodes that the plan `p` has in progress.
 pub fn ready_message(world: &World) -> &str {

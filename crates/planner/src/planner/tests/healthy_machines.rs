@@ -1,5 +1,6 @@
 //! A healthy machine stalls nothing.
 
+use drainplan_model::api::Reboot;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::bad_updates::{watched, weekly};
@@ -7,7 +8,6 @@ use super::machines::*;
 use super::ownership::{condition, reboots};
 use super::work_requests::members;
 use super::*;
-use crate::api::Reboot;
 use crate::planner::agent::{self as component, Machine, Step};
 
 fn agent_step(world: &World, needs_reboot: bool) -> Step {

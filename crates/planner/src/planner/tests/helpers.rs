@@ -1,13 +1,14 @@
 //! Replacements that start first in the drains of others.
 
-use super::surge::{Change, NOTHING};
-use super::*;
-use crate::api::{IntOrPercent, Outlook, PodPolicy};
-use crate::cluster::{
+use drainplan_explain::explain::{Clock, Explainer};
+use drainplan_model::api::{IntOrPercent, Outlook, PodPolicy};
+use drainplan_model::cluster::{
     Admission, Autoscaler, ContainerTrouble, Deletion, Intermediaries, Karpenter, Machine, NODE_POOL,
     NodeBudget, NodeTerm, Placement, Protection, Quota, REMOVAL_TAINTS, RevisionService, Taint,
 };
-use crate::explain::{Clock, Explainer};
+
+use super::surge::{Change, NOTHING};
+use super::*;
 use crate::planner::{
     Evict, HelpedWorkload, Helper, HelperMode, MoveEnd, MoveStep, Namespaces, PodPatch, preview_moves,
 };
@@ -252,8 +253,9 @@ fn the_pods_of_a_drained_node_get_their_room_first() {
     let mut world = blocked().service("web", &["a"], None);
     world.drain("a");
     world.set_node("b", |node| node.ready = "False".into());
-    world
-        .set_node("spare", |node| node.allocatable = crate::cluster::Resources::new([("pods".into(), 1000)]));
+    world.set_node("spare", |node| {
+        node.allocatable = drainplan_model::cluster::Resources::new([("pods".into(), 1000)])
+    });
     assert_eq!(world.next_moves(), NOTHING);
     assert!(world.helped_workload("queue").delay.unwrap().contains("no node has room"));
     world.set_node("b", |node| node.ready = "True".into());
@@ -339,13 +341,13 @@ fn a_hand_back_removes_the_replacement_and_no_other_pod() {
 #[test]
 fn a_helper_that_ends_leaves_the_drainer_its_turn_and_the_moves_of_others_alone() {
     let mut world = moving();
-    let now = crate::cluster::Running::seconds(world.now);
+    let now = drainplan_model::cluster::Running::seconds(world.now);
     world.change_pod("queue-new-10", |pod| (pod.ready, pod.running.ready_since) = (true, now));
     world.helper().mode = HelperMode::HandBackOwn;
     assert_eq!(world.next_moves(), NOTHING);
     world.wait(15);
     assert_eq!(world.decide().cleanup.len(), 1);
-    world.memory.attempts = crate::memory::Attempts::default();
+    world.memory.attempts = drainplan_explain::memory::Attempts::default();
     assert_eq!(world.next_moves(), NOTHING);
     world.helper().mode = HelperMode::HandBackAll;
     assert_eq!(world.next_moves(), ["ended queue-0"]);
@@ -534,6 +536,6 @@ fn a_moved_pod_is_not_called_blocked_while_its_eviction_is_on_its_way() {
     world.memory.evictions.sent(eviction.in_flight());
     let clock = Clock::new(world.now);
     let explainer = Explainer::new(&world.cluster, &world.memory, &clock, &world.settings.thresholds);
-    let wait = explainer.judge(&extra, &crate::explain::policy_of_helper()).wait;
+    let wait = explainer.judge(&extra, &drainplan_explain::explain::policy_of_helper()).wait;
     assert!(wait.as_ref().is_none_or(|wait| wait.outlook == Outlook::WillClear), "{wait:?}");
 }

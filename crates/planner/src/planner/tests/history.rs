@@ -1,8 +1,9 @@
 //! The longest wait of a node, and the last runs.
 
+use drainplan_model::api::LongestWait;
+
 use super::machines::*;
 use super::*;
-use crate::api::LongestWait;
 
 #[test]
 fn a_node_keeps_its_longest_wait() {

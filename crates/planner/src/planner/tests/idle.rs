@@ -85,7 +85,7 @@ fn a_plan_is_idle_while_another_one_fails_to_release_its_node() {
 #[test]
 fn a_plan_is_idle_while_replacements_crash_or_find_no_node() {
     let crashes = |pod: &mut Pod| {
-        let trouble = crate::cluster::ContainerTrouble { restarts: 1, ..Default::default() };
+        let trouble = drainplan_model::cluster::ContainerTrouble { restarts: 1, ..Default::default() };
         pod.trouble = Some(Box::new(trouble));
     };
     assert!(idles(&replaced(crashes), "p"));

@@ -1,8 +1,9 @@
 //! What a run will cost.
 
+use drainplan_model::cluster::{Intermediaries, LoadBalancer, RestartPolicy};
+
 use super::rehearsal::weekly;
 use super::*;
-use crate::cluster::{Intermediaries, LoadBalancer, RestartPolicy};
 
 /// Returns a cluster with one impact of each kind, and two workloads that are safe.
 fn shop(changes: &Value) -> World {
@@ -163,7 +164,7 @@ fn a_known_system_needs_its_check_and_members_that_stay_apart() {
 
 #[test]
 fn a_replacement_would_preempt_a_member_of_a_database() {
-    use crate::cluster::{Placement, Resources};
+    use drainplan_model::cluster::{Placement, Resources};
     let cpus = |amount: i64| Resources::new([("cpu".into(), amount * 1000), ("pods".into(), 1000)]);
     for (free, is_named) in [(0, true), (2, false)] {
         let mut world = weekly(&json!({})).service("db", &["b", "c"], Some(("maxUnavailable", 1))).service(
@@ -221,7 +222,10 @@ fn data_in_a_host_path_are_named_unless_the_pod_returns_to_them() {
     };
     let claimed = |world: &mut World| {
         let volume = super::capacity::claim(world, "db-0");
-        world.cluster.volumes.add(crate::cluster::PersistentVolume { is_host_path: true, ..volume });
+        world
+            .cluster
+            .volumes
+            .add(drainplan_model::cluster::PersistentVolume { is_host_path: true, ..volume });
     };
     for add_data in [inline as fn(&mut World), claimed] {
         let mut world =
@@ -278,10 +282,12 @@ fn the_chat_hears_of_empty_dirs_only_if_the_plan_deletes_them() {
 
 fn impact_of<'n>(
     cluster: &Cluster,
-    spec: &crate::api::DrainPlanSpec,
+    spec: &drainplan_model::api::DrainPlanSpec,
     nodes: impl IntoIterator<Item = &'n str>,
     settings: &Settings,
     now: Timestamp,
-) -> Vec<crate::api::PlanWarning> {
-    crate::api::Problem::to_impact(&crate::planner::impact_as_problems(cluster, spec, nodes, settings, now))
+) -> Vec<drainplan_model::api::PlanWarning> {
+    drainplan_model::api::Problem::to_impact(&crate::planner::impact_as_problems(
+        cluster, spec, nodes, settings, now,
+    ))
 }

@@ -1,11 +1,11 @@
 //! `spec.jobs`. The fuzzer checks that each Job runs once, whatever crashes.
 
+use drainplan_explain::memory::JobView;
+use drainplan_model::api::{JobPhase, JobStep, condition};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::machines::*;
 use super::*;
-use crate::api::{JobPhase, JobStep, condition};
-use crate::memory::JobView;
 use crate::planner::{JobAction, JobRequest};
 
 fn with_jobs(wait_for: &str, changes: &Value) -> World {
@@ -179,7 +179,7 @@ fn with_labelled_pod(jobs_namespace: Option<&str>, (api_version, kind): (&str, &
     let mut world = World::new().node("a").service("job", &["a"], None).plan("p", &over(&["a"], &rules));
     world.settings.jobs_namespace = jobs_namespace.map(Into::into);
     world.set_pod("job-0", |pod| {
-        pod.restart_policy = crate::cluster::RestartPolicy::Never;
+        pod.restart_policy = drainplan_model::cluster::RestartPolicy::Never;
         pod.labels = Labels::new([(names::JOB.into(), "maintenance".into())]);
         pod.owner =
             Some(Arc::new(OwnerRef { api_version: api_version.into(), kind: kind.into(), ..owner("other") }));
@@ -307,7 +307,7 @@ fn a_job_outlasts_its_deadline_and_the_next_job_waits_for_its_end() {
         assert!(world.message_of("a").contains("keeps running"), "{}", world.message_of("a"));
         assert!(world.errors().contains("job/a-maintenance-uidp-1"), "{}", world.errors());
         // A restarted controller knows nothing about the Job.
-        world.memory.jobs = crate::memory::JobViews::default();
+        world.memory.jobs = drainplan_explain::memory::JobViews::default();
         world.after(3600);
         assert!(world.running().is_empty() && world.phase("p") == PlanPhase::Running);
         assert!(world.cordoned("a") && world.marks("a").contains_key(names::LEFT_CORDONED));

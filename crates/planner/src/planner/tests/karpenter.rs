@@ -1,11 +1,11 @@
 //! `waitFor: Replacement`, and the new nodes of `waitFor: Deletion`. The fuzzer's `rolls.rs` has whole rolls.
 
+use drainplan_model::api::StallReason;
+use drainplan_model::cluster::{Karpenter, Machine, NODE_POOL, REMOVAL_TAINTS};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::machines::*;
 use super::*;
-use crate::api::StallReason;
-use crate::cluster::{Karpenter, Machine, NODE_POOL, REMOVAL_TAINTS};
 
 const NODES: [&str; 3] = ["a", "b", "c"];
 
@@ -89,7 +89,10 @@ fn the_label_follows_the_drift_without_a_plan() {
     assert!(!world.cluster.node("b").unwrap().needs_replacement() && world.held().is_empty());
     let need =
         crate::planner::Audit::new(Some(&[]), world.now).need(world.cluster.node("a").unwrap()).unwrap();
-    assert_eq!((need.work, need.plan, need.since), (crate::api::WaitFor::Replacement, None, Some(since)));
+    assert_eq!(
+        (need.work, need.plan, need.since),
+        (drainplan_model::api::WaitFor::Replacement, None, Some(since))
+    );
 
     world.cluster.karpenter = None;
     world.after(60);

@@ -1,8 +1,9 @@
 //! Storage pods, critical pods, and pods of other pods.
 
+use drainplan_model::cluster::{Placement, PodTerm};
+
 use super::machines::*;
 use super::*;
-use crate::cluster::{Placement, PodTerm};
 
 /// Returns Rook's shape: two OSDs and a monitor are tied to node a. The budget of the monitors has no owner.
 fn ceph() -> World {
@@ -91,7 +92,10 @@ fn the_next_node_waits_for_the_pods_that_are_tied_to_the_last_one() {
 fn a_preflight_accepts_tied_pods_under_the_budget_of_an_operator() {
     let mut world = ceph().plan("p", &over(&["a"], &json!({"preflightOnly": true})));
     world.run(None);
-    assert_eq!(world.status("p").condition(crate::api::condition::PREFLIGHT_PASSED).unwrap().status, "True");
+    assert_eq!(
+        world.status("p").condition(drainplan_model::api::condition::PREFLIGHT_PASSED).unwrap().status,
+        "True"
+    );
 }
 
 #[test]
@@ -126,7 +130,7 @@ fn a_command_gives_up_although_a_last_pod_waits() {
     let mut world =
         with_critical_pod(World::new().node("a").service("web", &["a"], Some(("maxUnavailable", 1))));
     world.cluster.apply_budget(Pdb { name: "again".into(), ..pdb("web", "maxUnavailable", 1) });
-    world.set_pod("web-0", |pod| pod.restart_policy = crate::cluster::RestartPolicy::Never);
+    world.set_pod("web-0", |pod| pod.restart_policy = drainplan_model::cluster::RestartPolicy::Never);
     world.settings.is_command = true;
     let mut world = world.plan("p", &over(&["a"], &json!({"pods": {"whenBlocked": "EvictOthers"}})));
     world.run(None);

@@ -1,9 +1,10 @@
 //! The last Ready pod of a workload stays while a replacement has failed, or is slow.
 
+use drainplan_model::api::Outlook;
+use drainplan_model::cluster::{ContainerTrouble, Placement, Resources, Running};
+
 use super::rehearsal::weekly;
 use super::*;
-use crate::api::Outlook;
-use crate::cluster::{ContainerTrouble, Placement, Resources, Running};
 
 /// Both pods of `web` ran on `a`. The first one is evicted, and has no replacement yet.
 fn half_drained() -> World {

@@ -1,8 +1,9 @@
 //! `afterDrain.leaveLoadBalancers` with a Service whose traffic stays on its nodes.
 
+use drainplan_model::cluster::{Intermediaries, LoadBalancer};
+
 use super::machines::*;
 use super::*;
-use crate::cluster::{Intermediaries, LoadBalancer};
 
 /// Returns a plan that reboots the nodes a and b, with pods behind a load balancer on these nodes. `timeouts.node` is one minute.
 fn ingress(nodes: &[&str], changes: &Value) -> World {

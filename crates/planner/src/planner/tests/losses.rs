@@ -1,10 +1,11 @@
 //! A plan with defaults loses no data and no work, and leaves no pod without a node. The fuzzer's `losses/` has whole runs.
 
+use drainplan_model::cluster::{Job, NODE_POOL, NodeTerm, PersistentVolume, Placement, Taint};
+
 use super::capacity::{claim, fleet};
 use super::ownership::condition;
 use super::running_jobs::{backup, pods_of_chart};
 use super::*;
-use crate::cluster::{Job, NODE_POOL, NodeTerm, PersistentVolume, Placement, Taint};
 
 pub fn host_data() -> Arc<[LocalVolume]> {
     [LocalVolume::named("data", LocalKind::HostPath)].into()
@@ -348,7 +349,7 @@ fn the_restart_of_a_pod_does_not_free_its_only_node() {
     let mut world = with_database(&json!({"afterDrain": {"then": "KeepCordoned"}}));
     world.add_label("a", "disk", "fast");
     world.set_pod("db-0", selecting("disk", "fast"));
-    let deletion = crate::cluster::Deletion { at: START, grace_seconds: 0, cut_short: true };
+    let deletion = drainplan_model::cluster::Deletion { at: START, grace_seconds: 0, cut_short: true };
     world.set_pod("db-0", |pod| pod.deletion = Some(deletion));
     // The first round sees it terminating, and the second one sees no pod.
     for _ in 0..2 {

@@ -1,9 +1,10 @@
 //! A machine that comes back smaller is not back.
 
+use drainplan_model::api::Capacity;
+
 use super::bad_updates::weekly_spec;
 use super::machines::*;
 use super::*;
-use crate::api::Capacity;
 
 fn size(cpus: i64, gibibytes: i64) -> Capacity {
     Capacity { cpus, memory: gibibytes << 30 }

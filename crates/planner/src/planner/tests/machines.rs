@@ -1,8 +1,9 @@
 //! Machines with pods that stay on them, for the tests of maintenance. The plan is called `p`.
 
+use drainplan_model::api::condition;
+use drainplan_model::cluster::{ContainerTrouble, DaemonSet, PodKey, Running, Taint};
+
 use super::*;
-use crate::api::condition;
-use crate::cluster::{ContainerTrouble, DaemonSet, PodKey, Running, Taint};
 
 /// Returns a plan over all nodes, with changes to its spec.
 pub fn fleet_plan(wait_for: &str, changes: &Value) -> Value {
@@ -110,8 +111,10 @@ impl World {
         let node = self.cluster.pod(&key(name)).unwrap().node.clone().unwrap();
         self.add_label(&node, "host", &node);
         let host = Requirement { key: "host".into(), operator: Operator::In, values: vec![node] };
-        let placement =
-            crate::cluster::Placement { labels: Selector { requirements: vec![host] }, ..Default::default() };
+        let placement = drainplan_model::cluster::Placement {
+            labels: Selector { requirements: vec![host] },
+            ..Default::default()
+        };
         self.set_pod(name, |pod| pod.placement = Some(Arc::new(placement)));
     }
 

@@ -1,10 +1,11 @@
 //! Members of the control plane that are dead although their Node is Ready.
 
+use drainplan_explain::memory::Heartbeat;
+
 use super::control_plane::{maintain_member, members};
 use super::machines::*;
 use super::ownership::condition;
 use super::*;
-use crate::memory::Heartbeat;
 
 fn three() -> World {
     let mut world =

@@ -1,7 +1,8 @@
 //! What people read of nodes, pods and plans.
 
+use drainplan_model::api::WaitingPod;
+
 use super::*;
-use crate::api::WaitingPod;
 use crate::planner::{PlanEvent, Subject, events_between};
 
 fn condition(world: &World, plan: &str, type_: &str) -> (String, String) {

@@ -92,16 +92,16 @@ mod worse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use jiff::{SignedDuration, Timestamp};
-use serde_json::{Value, json};
-
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, names};
-use crate::budget::recompute;
-use crate::cluster::{
+use drainplan_explain::budget::recompute;
+use drainplan_explain::memory::{Memory, Permission, Right};
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, names};
+use drainplan_model::cluster::{
     Amount, BudgetKey, Cluster, Labels, LocalKind, LocalVolume, Node, Operator, Ordinals, OwnerRef, Pdb,
     PdbStatus, Pod, PodPhase, Requirement, Selector, Text, UnhealthyPolicy, Workload, WorkloadKind,
 };
-use crate::memory::{Memory, Permission, Right};
+use jiff::{SignedDuration, Timestamp};
+use serde_json::{Value, json};
+
 use crate::planner::{Cache, Decisions, Evict, NodeChange, Plans, Request, Settings, decide};
 use crate::planner::{announce, chat_notices, events_between};
 
@@ -120,9 +120,9 @@ struct World {
     /// Every chat message, in order.
     chat: Vec<String>,
     /// The result of all checks; `None` if they get no answer.
-    answer: Option<crate::api::CheckResult>,
+    answer: Option<drainplan_model::api::CheckResult>,
     /// What all templates say.
-    template: crate::memory::Template,
+    template: drainplan_explain::memory::Template,
     /// Whether the Jobs that a plan settles still run, and may be changing their machines.
     has_busy_jobs: bool,
 }
@@ -142,7 +142,7 @@ impl World {
             changes: vec![],
             chat: vec![],
             answer: None,
-            template: crate::memory::Template::default(),
+            template: drainplan_explain::memory::Template::default(),
             has_busy_jobs: false,
         }
     }
@@ -297,7 +297,7 @@ impl World {
             let before = self.plans.readable.clone();
             let done = self.step();
             self.replace_going(spare);
-            let is_unanswered = |request: &Request| matches!(request, Request::Probe { probe, .. } if self.answer.is_none() && matches!(**probe, crate::memory::CheckQuery::Query(_)));
+            let is_unanswered = |request: &Request| matches!(request, Request::Probe { probe, .. } if self.answer.is_none() && matches!(**probe, drainplan_explain::memory::CheckQuery::Query(_)));
             if done.iter().all(is_unanswered)
                 && before.iter().zip(&self.plans.readable).all(|(a, b)| a.status == b.status)
             {
@@ -324,7 +324,7 @@ impl World {
             self.catch_up();
             self.memory.evictions.owner_evicted(owner.uid.clone(), self.now);
         }
-        pod.deletion = Some(crate::cluster::Deletion {
+        pod.deletion = Some(drainplan_model::cluster::Deletion {
             at: self.now + SignedDuration::from_secs(30),
             grace_seconds: 30,
             cut_short: true,
@@ -454,7 +454,7 @@ fn workload(name: &str, replicas: i32) -> Workload {
         update_revision: None,
         replica_failure: None,
         ordinals: Ordinals::default(),
-        surge: crate::cluster::Surge::default(),
+        surge: drainplan_model::cluster::Surge::default(),
     }
 }
 

@@ -1,8 +1,9 @@
 //! The owners whose pods are moved: remembered, held, awaited.
 
+use drainplan_model::api::{MovedOwner, Outlook};
+use drainplan_model::cluster::{Placement, Toleration};
+
 use super::*;
-use crate::api::{MovedOwner, Outlook};
-use crate::cluster::{Placement, Toleration};
 
 fn moved<'w>(world: &'w World, plan: &str, owner: &str) -> Option<&'w MovedOwner> {
     world.status(plan).moved.iter().find(|of| of.name == owner).map(AsRef::as_ref)
@@ -307,7 +308,8 @@ fn missing_replacements_end_the_plan_and_are_named() {
 fn does_not_wait_for_pods_that_fit_only_its_own_nodes() {
     let only = |names: &[&str]| {
         let names = Some(names.iter().map(|name| Text::from(*name)).collect());
-        let term = crate::cluster::NodeTerm { names, ..crate::cluster::NodeTerm::default() };
+        let term =
+            drainplan_model::cluster::NodeTerm { names, ..drainplan_model::cluster::NodeTerm::default() };
         Some(Arc::new(Placement { terms: vec![term], ..Placement::default() }))
     };
     let after = |places: &[&str]| {

@@ -1,7 +1,8 @@
 //! `drain` with several nodes, for workloads without a PDB.
 
+use drainplan_model::cluster::Deletion;
+
 use super::*;
-use crate::cluster::Deletion;
 
 /// A command drains `a` and `b` at once. It has evicted the pods of `web` from `a`, and these are still there.
 fn after_first_node(budget: Option<(&str, i32)>) -> World {

@@ -1,8 +1,9 @@
 //! A node is back only with its DaemonSet pods and static pods.
 
+use drainplan_model::cluster::{DaemonSet, Placement, Running};
+
 use super::machines::*;
 use super::*;
-use crate::cluster::{DaemonSet, Placement, Running};
 
 /// Node `a` has rebooted, and its pod still has the old status.
 fn rebooted(changes: &Value) -> World {

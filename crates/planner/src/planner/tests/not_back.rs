@@ -1,8 +1,9 @@
 //! A repeating plan after a failed maintenance.
 
+use drainplan_model::api::condition;
+
 use super::machines::*;
 use super::*;
-use crate::api::condition;
 
 /// The first run has failed at node `a`, and the next window is open.
 fn failed() -> World {

@@ -1,10 +1,11 @@
 //! Work that has not begun is no failed maintenance.
 
+use drainplan_explain::memory::JobView;
+use drainplan_model::api::JobStep;
+
 use super::bad_updates::weekly;
 use super::ownership::condition;
 use super::*;
-use crate::api::JobStep;
-use crate::memory::JobView;
 use crate::planner::JobAction;
 
 fn lock(world: &mut World) {

@@ -1,9 +1,10 @@
 //! Nodes with pods that their operators have to move, and nodes of machines that are failing.
 
+use drainplan_explain::memory::Refusal;
+use drainplan_model::api::Outlook;
+use drainplan_model::cluster::{Namespace, Scale};
+
 use super::*;
-use crate::api::Outlook;
-use crate::cluster::{Namespace, Scale};
-use crate::memory::Refusal;
 
 /// A webhook's words.
 const DENIED: &str = "admission webhook \"vm.example.dev\" denied the request: it migrates";
@@ -49,7 +50,7 @@ impl World {
             causes,
             budgets: Vec::new(),
             signals_operator,
-            repeat: crate::memory::Repeat::Seldom,
+            repeat: drainplan_explain::memory::Repeat::Seldom,
             times: 1,
             retry_at: self.now + SignedDuration::from_secs(30),
         });
@@ -57,7 +58,9 @@ impl World {
 
     /// The operator's webhook has denied the eviction of a pod.
     pub(super) fn denied(&mut self, name: &str) {
-        let pod = self.cluster.pod(&crate::cluster::PodKey { namespace: "shop".into(), name: name.into() });
+        let pod = self
+            .cluster
+            .pod(&drainplan_model::cluster::PodKey { namespace: "shop".into(), name: name.into() });
         let pod = pod.unwrap().clone();
         let evict = Evict {
             pod: pod.key(),
@@ -103,7 +106,7 @@ fn pods_behind_an_operator_are_no_error() {
     world.steps(5);
     assert_eq!(world.says("web-0"), ("AwaitingOrder".to_owned(), Outlook::MayClear));
     let problems = world.status("p").problems();
-    assert!(!problems.iter().any(crate::api::Problem::is_error), "{problems:#?}");
+    assert!(!problems.iter().any(drainplan_model::api::Problem::is_error), "{problems:#?}");
 }
 
 #[test]
@@ -124,11 +127,12 @@ fn other_pods_wait_for_the_operator() {
     assert!(world.node_status("p", "a").awaiting_operators.is_empty());
     // A new process knows of no answer, and holds nobody back again.
     world.catch_up();
-    world.memory.evictions = crate::memory::Evictions::default();
+    world.memory.evictions = drainplan_explain::memory::Evictions::default();
     world.replace_going(Some("b"));
     assert_eq!(evictions(&world.step()), ["vm"]);
     // The machine has migrated, and its old pod has finished.
-    let old = world.cluster.pod(&crate::cluster::PodKey { namespace: "shop".into(), name: "vm".into() });
+    let old =
+        world.cluster.pod(&drainplan_model::cluster::PodKey { namespace: "shop".into(), name: "vm".into() });
     let old = Pod { phase: PodPhase::Succeeded, ready: false, ..Pod::clone(old.unwrap()) };
     world.cluster.apply_pod(old);
     world.run(Some("b"));
@@ -161,7 +165,7 @@ fn uncordons_a_node_whose_operator_does_not_react() {
     // Whoever begins to act at that moment asks first.
     world.wait(301);
     world.catch_up();
-    world.memory.evictions = crate::memory::Evictions::default();
+    world.memory.evictions = drainplan_explain::memory::Evictions::default();
     assert_eq!(evictions(&world.step()), ["vm"]);
     world.steps(3);
     let node = world.node_status("p", "a");
@@ -350,7 +354,9 @@ fn deleted_pods_do_not_wait_for_their_operators() {
 fn a_node_is_released_three_times_at_most() {
     let mut world = world(&json!({}));
     let replace = |world: &mut World, number: i32| {
-        let old = world.cluster.pod(&crate::cluster::PodKey { namespace: "shop".into(), name: "vm".into() });
+        let old = world
+            .cluster
+            .pod(&drainplan_model::cluster::PodKey { namespace: "shop".into(), name: "vm".into() });
         world.cluster.apply_pod(Pod { uid: format!("vm-{number}").into(), ..Pod::clone(old.unwrap()) });
         world.steps(5);
     };
@@ -372,7 +378,8 @@ fn a_node_is_released_three_times_at_most() {
 
 #[test]
 fn a_wait_for_an_operator_is_an_error_only_after_its_time() {
-    let has_error = |world: &World| world.status("p").problems().iter().any(crate::api::Problem::is_error);
+    let has_error =
+        |world: &World| world.status("p").problems().iter().any(drainplan_model::api::Problem::is_error);
     for is_preflight in [true, false] {
         let spec = over(&["a"], &json!({"preflightOnly": is_preflight, "timeouts": {"node": "1h"}}));
         let mut world = World::new().node("a").operated("engine", "a", Box::default()).plan("p", &spec);

@@ -1,10 +1,10 @@
 //! Who lifts a cordon that a claim has found, row by row of the table in `docs/reference/operations.md`.
 
+use drainplan_model::api::{NeedState, StallReason};
+use drainplan_model::cluster::NodeCondition;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::*;
-use crate::api::{NeedState, StallReason};
-use crate::cluster::NodeCondition;
 
 const DISK: &str = "ReadonlyFilesystem";
 

@@ -1,7 +1,8 @@
 //! What is started and evicted, and in which order.
 
+use drainplan_model::cluster::Scale;
+
 use super::*;
-use crate::cluster::Scale;
 
 #[test]
 fn writes_the_status_and_the_finalizer_before_the_claim() {
@@ -129,7 +130,7 @@ fn retries_a_refused_pod_after_a_while_or_a_budget_change() {
         world.step();
     }
     world.catch_up();
-    world.memory.evictions.refused(crate::memory::Refusal {
+    world.memory.evictions.refused(drainplan_explain::memory::Refusal {
         uid: "uid-web-0".into(),
         at: world.now,
         code: 500,
@@ -138,7 +139,7 @@ fn retries_a_refused_pod_after_a_while_or_a_budget_change() {
         causes: vec![],
         budgets: vec![BudgetKey { namespace: "shop".into(), name: "web".into() }],
         signals_operator: false,
-        repeat: crate::memory::Repeat::Later,
+        repeat: drainplan_explain::memory::Repeat::Later,
         times: 1,
         retry_at: world.now + SignedDuration::from_secs(5),
     });
@@ -158,7 +159,7 @@ fn forgets_old_refusals() {
     // Nobody puts it to the test again.
     world.edit_plan("p", |plan| plan.spec.suspend = true);
     world.catch_up();
-    world.memory.evictions.refused(crate::memory::Refusal {
+    world.memory.evictions.refused(drainplan_explain::memory::Refusal {
         uid: "uid-web-0".into(),
         at: world.now,
         code: 403,
@@ -167,7 +168,7 @@ fn forgets_old_refusals() {
         causes: vec![],
         budgets: vec![],
         signals_operator: false,
-        repeat: crate::memory::Repeat::Later,
+        repeat: drainplan_explain::memory::Repeat::Later,
         times: 1,
         retry_at: world.now + SignedDuration::from_secs(1),
     });
@@ -282,10 +283,10 @@ fn a_lower_concurrency_starts_no_node_too_early() {
         world.step();
     }
     world.edit_plan("p", |plan| {
-        plan.spec.pace = Some(crate::api::Pace {
-            max_concurrent_nodes: Some(crate::api::IntOrPercent::Int(1)),
+        plan.spec.pace = Some(drainplan_model::api::Pace {
+            max_concurrent_nodes: Some(drainplan_model::api::IntOrPercent::Int(1)),
             await_replacements: Some(false),
-            ..crate::api::Pace::default()
+            ..drainplan_model::api::Pace::default()
         });
     });
     let draining = |world: &World| world.status("p").node_counts.as_ref().unwrap().draining;

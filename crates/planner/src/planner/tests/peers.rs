@@ -1,11 +1,12 @@
 //! Plans beside kured and system-upgrade-controller.
 
+use drainplan_model::api::{ProblemSeverity, condition};
+use drainplan_model::cluster::{Cordon, DaemonSet, Placement};
+
 use super::control_plane::members;
 use super::machines::*;
 use super::rehearsal::weekly;
 use super::*;
-use crate::api::{ProblemSeverity, condition};
-use crate::cluster::{Cordon, DaemonSet, Placement};
 
 fn kured() -> DaemonSet {
     DaemonSet { name: "reboots".into(), uid: "kured".into(), runs_kured: true, ..agents(3) }

@@ -1,7 +1,8 @@
 //! The taint on the nodes whose turn comes soon.
 
+use drainplan_model::cluster::Taint;
+
 use super::*;
-use crate::cluster::Taint;
 
 /// A plan over these nodes, each with one pod of `web`, until the first is claimed and all marks are there.
 fn under_way(nodes: &[&str], changes: &Value) -> World {

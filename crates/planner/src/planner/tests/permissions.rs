@@ -1,8 +1,9 @@
 //! No node is touched without the right to evict its pods.
 
+use drainplan_explain::memory::{InFlight, Permissions};
+use drainplan_model::cluster::Scale;
+
 use super::*;
-use crate::cluster::Scale;
-use crate::memory::{InFlight, Permissions};
 
 fn denied() -> Permission {
     Permission::Denied { user: "drainer".into(), why: Text::default() }
@@ -75,7 +76,7 @@ fn reads_the_scale_before_a_node_starts() {
         let mut world = World::new().node("a").service("kv", &["a", "a"], budget);
         world.cluster.delete_workload("kv");
         for name in ["kv-0", "kv-1"] {
-            let key = crate::cluster::PodKey { namespace: "shop".into(), name: name.into() };
+            let key = drainplan_model::cluster::PodKey { namespace: "shop".into(), name: name.into() };
             let mut pod = Pod::clone(world.cluster.pod(&key).unwrap());
             pod.owner = Some(Arc::new(owner()));
             world.cluster.apply_pod(pod);

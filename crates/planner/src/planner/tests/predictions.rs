@@ -1,9 +1,10 @@
 //! `pace.awaitCapacity` for pods with another scheduler, or with counted devices.
 
+use drainplan_model::cluster::{Devices, Resources, Unmodelled};
+
 use super::capacity::{edit_pod, fleet, spec};
 use super::fastest::ready_message;
 use super::*;
-use crate::cluster::{Devices, Resources, Unmodelled};
 
 const NODES: [&str; 4] = ["a", "b", "c", "d"];
 

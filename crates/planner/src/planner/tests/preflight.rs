@@ -1,7 +1,8 @@
 //! Plans that only look.
 
+use drainplan_explain::memory::Permission;
+
 use super::*;
-use crate::memory::Permission;
 
 fn condition(world: &World, type_: &str) -> Option<(String, String)> {
     let found = world.status("p").conditions.iter().find(|condition| condition.type_ == type_)?;
@@ -90,7 +91,7 @@ fn preflight_waits_for_the_permission_check() {
         .service("web", &["a"], None)
         .plan("p", &over(&["a"], &json!({"preflightOnly": true})));
     world.catch_up();
-    world.memory.permissions = crate::memory::Permissions::default();
+    world.memory.permissions = drainplan_explain::memory::Permissions::default();
     let asked = world.decide();
     assert!(!asked.permissions.is_empty());
     world.step();
@@ -102,7 +103,7 @@ fn preflight_waits_for_the_permission_check() {
 
     // The answer expires, and the result stays.
     let status = world.status("p").clone();
-    world.memory.permissions = crate::memory::Permissions::default();
+    world.memory.permissions = drainplan_explain::memory::Permissions::default();
     assert!(!world.decide().permissions.is_empty());
     world.step();
     assert_eq!(world.status("p"), &status);
@@ -168,7 +169,7 @@ fn preflight_asks_about_the_pods_of_the_last_of_many_nodes() {
     world = world.service("web", &["n149"], None);
     world = world.plan("p", &over(&nodes, &json!({"preflightOnly": true})));
     world.catch_up();
-    world.memory.permissions = crate::memory::Permissions::default();
+    world.memory.permissions = drainplan_explain::memory::Permissions::default();
     let mut cache = Cache::default();
     let mut permissions = || {
         let settings = &world.settings;
@@ -208,7 +209,7 @@ fn preflight_over_many_nodes_repeats_only_what_lacked_an_answer() {
         };
         assert_eq!(decisions, expected);
         world.edit_plan("p", |plan| plan.status = Some(status));
-        world.memory.permissions = crate::memory::Permissions::default();
+        world.memory.permissions = drainplan_explain::memory::Permissions::default();
         world.wait(10);
     }
 }
@@ -252,7 +253,7 @@ fn a_protection_that_outlasts_the_deadline_blocks_the_node() {
             World::new().node("a").node("b").service("web", &["a"], None).plan("p", &over(&["a"], more));
         let (annotation, value) = (names::DO_NOT_DISRUPT.into(), "a duration".into());
         let lasts = Some(SignedDuration::from_secs(seconds));
-        let protection = Some(Box::new(crate::cluster::Protection {
+        let protection = Some(Box::new(drainplan_model::cluster::Protection {
             annotation,
             value,
             lasts,

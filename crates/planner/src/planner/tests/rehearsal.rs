@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::cluster::{Admission, Intermediaries, LocalKind, LocalVolume, Quota};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::machines::*;
 use super::*;
-use crate::cluster::{Admission, Intermediaries, LocalKind, LocalVolume, Quota};
 use crate::planner::Announcement;
 use crate::planner::draft::foreseen::Foreseen;
 
@@ -140,7 +140,7 @@ fn a_plan_that_would_fail_has_no_eta_of_an_earlier_simulation() {
     let once = json!({"repeat": null, "nodes": {"when": null}, "afterDrain": {"reboot": "Always"}});
     for (mut world, has_eta) in [(weekly(&once), true), (blocked(&once), false)] {
         let ends_at = Some(world.now + jiff::SignedDuration::from_hours(200));
-        let course = crate::memory::ExpectedCourse { ends_at, ..Default::default() };
+        let course = drainplan_explain::memory::ExpectedCourse { ends_at, ..Default::default() };
         world.memory.expected.insert(world.plans.readable[0].metadata.uid.clone().unwrap(), course);
         world.run(None);
         assert_eq!(world.status("p").expected_end.is_some(), has_eta);
@@ -232,8 +232,8 @@ fn a_status_explains_one_cause_of_each_reason_first() {
 fn a_failure_that_only_the_simulation_finds_is_told_and_has_no_eta() {
     let mut world =
         weekly(&json!({"repeat": "Once", "nodes": {"when": null}, "afterDrain": {"reboot": "Always"}}));
-    let cause = crate::api::Problem::error("ReplacementPending", "").about(["shop/db".to_owned()]);
-    let failure = crate::memory::ExpectedCourse {
+    let cause = drainplan_model::api::Problem::error("ReplacementPending", "").about(["shop/db".to_owned()]);
+    let failure = drainplan_explain::memory::ExpectedCourse {
         ends_at: Some(world.now),
         blocked: vec!["c".into()],
         causes: vec![cause],
@@ -291,7 +291,7 @@ fn a_run_is_rehearsed_with_autoscalers_at_their_minimum() {
     let with_minimum = |min_replicas| {
         let mut world = weekly(&json!({})).service("web", &["a", "b", "c"], Some(("minAvailable", 2)));
         let mut known = world.cluster.intermediaries().clone();
-        let autoscaler = crate::cluster::Autoscaler {
+        let autoscaler = drainplan_model::cluster::Autoscaler {
             name: "web".into(),
             min_replicas,
             max_replicas: None,
@@ -546,7 +546,7 @@ fn the_taint_of_a_lifted_cordon_takes_no_room_away() {
 #[test]
 fn a_plan_says_that_the_controller_allows_fewer_nodes() {
     let mut world = weekly(&json!({"pace": {"maxConcurrentNodes": 3}}));
-    world.settings.max_cordoned_nodes = crate::api::IntOrPercent::Int(1);
+    world.settings.max_cordoned_nodes = drainplan_model::api::IntOrPercent::Int(1);
     world.after(10);
     assert!(warning(&world).starts_with("the controller allows only 1 cordoned node"));
 }

@@ -1,10 +1,11 @@
 //! A waiting plan has an error for each gate that time alone does not open.
 
+use drainplan_model::api::IntOrPercent;
+
 use super::ownership::condition;
 use super::rehearsal::weekly;
 use super::running_jobs::{backup, protected};
 use super::*;
-use crate::api::IntOrPercent;
 
 fn switch_off(world: &mut World, name: &str) {
     let now = world.now;
@@ -99,7 +100,7 @@ fn the_clock_is_wrong() {
 #[test]
 fn a_check_keeps_failing() {
     let mut world = weekly(&json!({"checks": [{"name": "volumes", "query": "degraded"}]}));
-    world.answer = Some(crate::api::CheckResult::Failing);
+    world.answer = Some(drainplan_model::api::CheckResult::Failing);
     world.require_reboot("a");
     for _ in 0..70 {
         assert_eq!(world.errors().is_empty(), world.now < START + SignedDuration::from_mins(10));
@@ -141,7 +142,7 @@ fn the_slot_of_a_command_is_free_again_by_the_next_window() {
     let mut world = weekly(&json!({}));
     world.settings.max_cordoned_nodes = IntOrPercent::Int(1);
     let expires = Some(world.now);
-    let claim = crate::cluster::Claim::value("somebody@host", "command", 1, world.now, expires);
+    let claim = drainplan_model::cluster::Claim::value("somebody@host", "command", 1, world.now, expires);
     world.change("c", |node| {
         node.unschedulable = true;
         node.annotations.insert(names::CLAIM.into(), claim.into());

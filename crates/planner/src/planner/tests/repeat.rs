@@ -1,7 +1,8 @@
 //! Plans that run in each window, at instants counted from 08:00 of a Friday.
 
+use drainplan_explain::memory::ExpectedCourse;
+
 use super::*;
-use crate::memory::ExpectedCourse;
 use crate::planner::{PlanEvent, Subject, events_between};
 
 /// Open from 08:05 to 08:15 and from 20:05 to 20:15.

@@ -1,12 +1,13 @@
 //! Pods that are deleted one at a time, because no eviction and no move can free them.
 
+use drainplan_explain::explain::{Clock, Explainer};
+use drainplan_model::api::Outlook;
+use drainplan_model::cluster::{Namespace, NodeTerm, Placement, RestartPolicy, Running};
+
 use super::helpers::{crash, nodes};
 use super::surge::{Change, NOTHING};
 use super::unwanted_moves::protect;
 use super::*;
-use crate::api::Outlook;
-use crate::cluster::{Namespace, NodeTerm, Placement, RestartPolicy, Running};
-use crate::explain::{Clock, Explainer};
 use crate::planner::{Subject, preview_moves};
 
 impl World {

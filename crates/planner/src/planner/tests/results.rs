@@ -1,13 +1,13 @@
 //! A maintenance is judged by its result, whatever becomes of its Job, its machine or its plan.
 
+use drainplan_explain::memory::{JobView, Template};
+use drainplan_model::api::{JobStep, condition};
+use drainplan_model::cluster::{Resources, placement_of};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::jobs::failed;
 use super::machines::*;
 use super::*;
-use crate::api::{JobStep, condition};
-use crate::cluster::{Resources, placement_of};
-use crate::memory::{JobView, Template};
 
 /// Returns a plan whose Job for the maintenance of node a runs.
 fn in_maintenance(wait_for: &str, changes: &Value) -> World {

@@ -1,7 +1,8 @@
 //! Pods that a cordon does not keep away.
 
+use drainplan_model::cluster::{Placement, PodKey, Toleration};
+
 use super::*;
-use crate::cluster::{Placement, PodKey, Toleration};
 
 /// The pod of the owner `db`, which tolerates the cordon.
 fn tolerating(name: &str, node: Option<&str>, created: Timestamp) -> Pod {
@@ -221,7 +222,7 @@ fn a_pod_of_a_custom_daemon_set_is_evicted_once_and_stays_when_it_has_come_back(
         world.settings.is_command = is_command;
         let first = of_custom_set("agent-0", "a", START - SignedDuration::from_secs(age));
         let set = first.owner.as_ref().unwrap().uid.clone();
-        world.cluster.record_scale(set, crate::cluster::Scale::NoScale("no scale".into()));
+        world.cluster.record_scale(set, drainplan_model::cluster::Scale::NoScale("no scale".into()));
         world.cluster.apply_pod(first);
         world.cluster.apply_budget(pdb("agent", "minAvailable", 0));
         world.report_budgets();
@@ -245,7 +246,7 @@ fn the_pod_of_a_custom_daemon_set_does_not_refill_a_drained_node() {
     world.settings.listed_done = 0;
     let pod = of_custom_set("agent-c", "c", START + SignedDuration::from_secs(20));
     let set = pod.owner.as_ref().unwrap().uid.clone();
-    world.cluster.record_scale(set, crate::cluster::Scale::NoScale("no scale".into()));
+    world.cluster.record_scale(set, drainplan_model::cluster::Scale::NoScale("no scale".into()));
     world.cluster.apply_pod(pod);
     while !world.cordoned("c") {
         assert!(world.now < START + SignedDuration::from_secs(20), "{:#?}", world.status("p"));

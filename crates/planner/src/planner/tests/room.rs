@@ -1,7 +1,8 @@
 //! Budgets whose replacements find no other node.
 
+use drainplan_model::cluster::Placement;
+
 use super::*;
-use crate::cluster::Placement;
 
 /// The nodes a and b. Both pods of `db` and the pod of `web` are on a, and fit only nodes with this label of a.
 fn world(label: &str, plan: &Value) -> World {

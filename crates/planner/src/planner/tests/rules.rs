@@ -53,7 +53,10 @@ fn skips_pods_and_awaits_completion() {
         {"podSelector": {"matchLabels": {"app": "job"}}, "action": "AwaitCompletion"},
     ]}});
     let mut world = World::new().node("a").service("agent", &["a"], None).service("web", &["a"], None);
-    let job = Pod { restart_policy: crate::cluster::RestartPolicy::Never, ..pod("job-0", "job", Some("a")) };
+    let job = Pod {
+        restart_policy: drainplan_model::cluster::RestartPolicy::Never,
+        ..pod("job-0", "job", Some("a"))
+    };
     world.cluster.apply_pod(job.clone());
     world = world.plan("p", &over(&["a"], &rules));
     world.run(None);
@@ -91,7 +94,7 @@ fn a_limit_cordons_the_node_and_then_evicts_within_the_budget() {
     world.after(39);
     assert!(world.cordoned("a") && world.evicted.is_empty());
     assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(40)));
-    assert_eq!(world.node_status("p", "a").waiting[0].outlook, crate::api::Outlook::WillClear);
+    assert_eq!(world.node_status("p", "a").waiting[0].outlook, drainplan_model::api::Outlook::WillClear);
     world.after(1);
     assert_eq!(world.evicted, ["game-0"]);
 
@@ -99,7 +102,7 @@ fn a_limit_cordons_the_node_and_then_evicts_within_the_budget() {
     let mut world = strict.plan("p", &over(&["a"], &rule(json!("40s"))));
     world.run(None);
     let pod = &world.node_status("p", "a").waiting[0];
-    assert_eq!(pod.outlook, crate::api::Outlook::MayClear);
+    assert_eq!(pod.outlook, drainplan_model::api::Outlook::MayClear);
     assert!(pod.message.contains("That eviction would have to wait: "), "{}", pod.message);
 }
 

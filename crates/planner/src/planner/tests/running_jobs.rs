@@ -1,13 +1,14 @@
 //! The rule of the chart's plan that gives a running Job ten minutes.
 
+use drainplan_model::cluster::{Protection, RestartPolicy, Running};
+
 use super::rehearsal::weekly;
 use super::*;
-use crate::cluster::{Protection, RestartPolicy, Running};
 
 /// Returns `spec.pods` of the chart's plan.
 pub fn pods_of_chart() -> Value {
     let text = include_str!("../../../../../charts/drainplan/reboot-plan.yaml");
-    let json = crate::cluster::yaml_documents(text).next().unwrap().unwrap();
+    let json = drainplan_model::cluster::yaml_documents(text).next().unwrap().unwrap();
     serde_json::from_str::<Value>(&json).unwrap()["pods"].clone()
 }
 

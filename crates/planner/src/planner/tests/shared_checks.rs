@@ -1,7 +1,8 @@
 //! Plans that share a check.
 
+use drainplan_model::api::CheckResult::{Failing, Passing};
+
 use super::*;
-use crate::api::CheckResult::{Failing, Passing};
 
 /// Returns the plan `p` over a and b, and the plan `q` over x and y. Their checks must pass for a minute.
 fn two_plans(query_of_q: &str) -> World {

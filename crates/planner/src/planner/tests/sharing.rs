@@ -1,9 +1,10 @@
 //! Plans share one cluster, and each node gets its turn.
 
+use drainplan_model::api::IntOrPercent;
+use drainplan_model::cluster::Claim;
+
 use super::ownership::{condition, new_boot};
 use super::*;
-use crate::api::IntOrPercent;
-use crate::cluster::Claim;
 
 fn workers(names: &[&str]) -> World {
     let mut world = names.iter().fold(World::new(), |world, name| world.node(name));

@@ -1,8 +1,9 @@
 //! Signals that outlast a repair, a drain or a kubelet, and what the chat says about them.
 
+use drainplan_model::api::{IntOrPercent, NeedState};
+
 use super::standing::{labelled, repairing};
 use super::*;
-use crate::api::{IntOrPercent, NeedState};
 
 const HOUR: i64 = 3600;
 

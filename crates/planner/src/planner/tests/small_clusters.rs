@@ -23,8 +23,11 @@ fn a_single_node_names_its_one_setting() {
 #[test]
 fn the_controller_stays_on_the_only_node_that_takes_it() {
     let mut world = with_controller(&["a", "b"], &json!({"nodes": {"selector": null, "names": ["a"]}}));
-    let taint =
-        crate::cluster::Taint { key: "reserved".into(), value: "".into(), effect: "NoSchedule".into() };
+    let taint = drainplan_model::cluster::Taint {
+        key: "reserved".into(),
+        value: "".into(),
+        effect: "NoSchedule".into(),
+    };
     world.set_node("b", |node| node.taints.push(taint));
     for pod in ["controller-0", "controller-1"] {
         world.set_pod(pod, |pod| pod.placement = Some(Arc::default()));

@@ -1,9 +1,10 @@
 //! `nodes.when` and `repeat: WhenNeeded`.
 
+use drainplan_model::api::{NeedState, condition};
+use drainplan_model::cluster::NodeCondition;
+
 use super::machines::*;
 use super::*;
-use crate::api::{NeedState, condition};
-use crate::cluster::NodeCondition;
 
 const NODES: [&str; 3] = ["a", "b", "c"];
 const HOUR: i64 = 3600;
@@ -47,7 +48,7 @@ impl World {
         self.run(None);
     }
 
-    pub(super) fn change_spec(&mut self, edit: impl FnOnce(&mut crate::api::DrainPlanSpec)) {
+    pub(super) fn change_spec(&mut self, edit: impl FnOnce(&mut drainplan_model::api::DrainPlanSpec)) {
         self.edit_plan("p", |plan| {
             edit(&mut plan.spec);
             plan.metadata.generation = plan.metadata.generation.map(|generation| generation + 1);
@@ -286,7 +287,11 @@ fn a_failed_maintenance_stalls_the_plan_until_a_person_reacts() {
         (|world| world.uncordon_by_hand("a"), "b"),
         (|world| world.cluster.delete_node("a"), "b"),
         (
-            |world| world.change_spec(|spec| spec.max_failed_nodes = Some(crate::api::IntOrPercent::Int(1))),
+            |world| {
+                world.change_spec(|spec| {
+                    spec.max_failed_nodes = Some(drainplan_model::api::IntOrPercent::Int(1))
+                })
+            },
             "a",
         ),
     ];
@@ -387,7 +392,7 @@ fn a_version_is_kept_on_new_nodes_and_may_change_during_an_upgrade() {
     world.run(None);
     assert_eq!(world.ready(), "True NothingNeeded");
     let target = |version: &'static str| {
-        move |spec: &mut crate::api::DrainPlanSpec| {
+        move |spec: &mut drainplan_model::api::DrainPlanSpec| {
             spec.after_drain.as_mut().unwrap().kubelet_version = Some(version.into());
         }
     };

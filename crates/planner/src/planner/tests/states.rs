@@ -1,12 +1,12 @@
 //! The state of a maintenance after sequences from ordinary operations, as `docs/reference/states.md` draws it.
 
+use drainplan_model::api::{JobStep, MaintenanceState};
+use drainplan_model::cluster::Resources;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::bad_updates::weekly_spec;
 use super::machines::*;
 use super::*;
-use crate::api::{JobStep, MaintenanceState};
-use crate::cluster::Resources;
 
 /// Returns the stored state of the maintenance of `a`.
 fn state(world: &World) -> MaintenanceState {

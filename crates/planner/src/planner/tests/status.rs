@@ -97,14 +97,14 @@ fn counts_pods_evicted_from_nodes_that_are_no_longer_listed() {
 
 #[test]
 fn shortens_only_the_report() {
-    let pod = |number: usize| crate::api::WaitingPod {
+    let pod = |number: usize| drainplan_model::api::WaitingPod {
         remedy: Some("x".repeat(100)),
-        remedy_kind: Some(crate::api::RemedyKind::Other),
+        remedy_kind: Some(drainplan_model::api::RemedyKind::Other),
         namespace: "n".repeat(63),
         pod: format!("{number}-{}", "p".repeat(200)),
         budgets: vec!["b".repeat(253)],
         reason: "BudgetExhausted".to_owned(),
-        outlook: crate::api::Outlook::WillClear,
+        outlook: drainplan_model::api::Outlook::WillClear,
         message: "\u{e9}".repeat(500),
         since: k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(START),
     };

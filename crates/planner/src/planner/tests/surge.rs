@@ -1,8 +1,9 @@
 //! Plans that start the replacement of a pod first. `helpers.rs` has the rules that all moves share.
 
+use drainplan_model::api::{Outlook, SurgedDeployment};
+use drainplan_model::cluster::{PodKey, Surge};
+
 use super::*;
-use crate::api::{Outlook, SurgedDeployment};
-use crate::cluster::{PodKey, Surge};
 use crate::planner::{MoveStep, PodPatch};
 use crate::reconciler::attempts;
 
@@ -68,7 +69,8 @@ impl World {
             let is_free = |new: &String| self.cluster.pods().all(|pod| *pod.name != **new);
             let new = (10..100).map(|number| format!("{name}-new-{number}")).find(is_free).unwrap();
             let mut pod = Pod { ready, created: Some(self.now), ..pod(&new, name, Some("spare")) };
-            pod.running.ready_since = if ready { crate::cluster::Running::seconds(self.now) } else { 0 };
+            pod.running.ready_since =
+                if ready { drainplan_model::cluster::Running::seconds(self.now) } else { 0 };
             self.cluster.apply_pod(pod);
         }
         // Of equal pods the old one is deleted here, which is the worse case.
@@ -102,7 +104,7 @@ impl World {
         steps.find(|done| !done.is_empty()).unwrap_or_default()
     }
 
-    fn first_wait(&self) -> &crate::api::WaitingPod {
+    fn first_wait(&self) -> &drainplan_model::api::WaitingPod {
         &self.node_status("p", "a").waiting[0]
     }
 }

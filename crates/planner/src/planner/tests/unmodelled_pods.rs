@@ -1,9 +1,10 @@
 //! `pace.awaitCapacity` for pods that the model of the scheduler cannot place.
 
+use drainplan_model::cluster::{NodeTerm, PersistentVolume, Placement, Unmodelled};
+
 use super::capacity::{claim, edit_pod, fleet, in_zone, set_zone, spec};
 use super::fastest::ready_message;
 use super::*;
-use crate::cluster::{NodeTerm, PersistentVolume, Placement, Unmodelled};
 
 fn with_claims() -> Arc<Placement> {
     Arc::new(Placement { unmodelled: Some(Unmodelled::ResourceClaims), ..Placement::default() })

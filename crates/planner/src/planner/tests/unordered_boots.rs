@@ -140,7 +140,10 @@ fn an_accepted_node_is_due_like_the_others() {
         world.accept_all();
         world.after(600);
         let need = world.status("p").need_of("a").unwrap();
-        assert!(need <= crate::api::NeedState::Due && !world.warned().contains(&"NeedRemains"), "{need:?}");
+        assert!(
+            need <= drainplan_model::api::NeedState::Due && !world.warned().contains(&"NeedRemains"),
+            "{need:?}"
+        );
     }
 }
 

@@ -1,11 +1,12 @@
 //! Moves that must not begin, or must not last, because they would harm somebody.
 
+use drainplan_model::cluster::{
+    Cloud, Namespace, PersistentVolume, Placement, PodKey, Protection, REMOVAL_TAINTS, Resources, Spread,
+};
+
 use super::helpers::{blocked, crash, moving, nodes, taint};
 use super::surge::{Change, NOTHING};
 use super::*;
-use crate::cluster::{
-    Cloud, Namespace, PersistentVolume, Placement, PodKey, Protection, REMOVAL_TAINTS, Resources, Spread,
-};
 use crate::planner::{HelperMode, MoveEnd, Namespaces};
 
 pub(super) fn protect(pod: &mut Pod) {

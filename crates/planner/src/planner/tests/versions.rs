@@ -1,10 +1,11 @@
 //! `afterDrain.kubeletVersion`, and the order of upgrades among plans.
 
+use drainplan_explain::memory::JobView;
+use drainplan_model::api::{JobStep, condition};
+
 use super::jobs::failed;
 use super::machines::*;
 use super::*;
-use crate::api::{JobStep, condition};
-use crate::memory::JobView;
 
 const MEMBER: &str = "node-role.kubernetes.io/control-plane";
 

@@ -1,7 +1,8 @@
 //! Volumes that are still attached to a node whose pods are gone.
 
+use drainplan_model::cluster::{DaemonSet, PersistentVolume, PodKey, VolumeAttachment};
+
 use super::*;
-use crate::cluster::{DaemonSet, PersistentVolume, PodKey, VolumeAttachment};
 
 /// A node with a pod, and its volume attached.
 fn attached(changes: &Value) -> World {

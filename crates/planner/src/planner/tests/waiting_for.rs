@@ -1,8 +1,9 @@
 //! What the status says about the next node, about the stages of nodes, and about the remedies of pods.
 
+use drainplan_model::api::RemedyKind;
+
 use super::machines::*;
 use super::*;
-use crate::api::RemedyKind;
 use crate::planner::gates::GATES;
 use crate::planner::{Severity, events_between};
 

@@ -1,7 +1,8 @@
 //! Pods that serve admission webhooks.
 
+use drainplan_model::cluster::{Intermediaries, Webhook};
+
 use super::*;
-use crate::cluster::{Intermediaries, Webhook};
 
 /// Drains nodes a and b at once. The pods of `injector` are on these nodes.
 fn world(injectors: &[&str]) -> World {

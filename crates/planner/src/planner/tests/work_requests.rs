@@ -1,12 +1,12 @@
 //! An ordered reboot: when it is given, what it outlives, and what the agent makes of it.
 
+use drainplan_explain::memory::JobView;
+use drainplan_model::api::{JobStep, WaitFor};
+use drainplan_model::cluster::Taint;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::ownership::{condition, new_boot, reboots};
 use super::*;
-use crate::api::{JobStep, WaitFor};
-use crate::cluster::Taint;
-use crate::memory::JobView;
 use crate::planner::agent::{self, Machine, Step};
 
 /// The plan `p` has ordered the reboot of `a`, and `b` is next.
@@ -165,7 +165,7 @@ fn a_machine_that_needs_no_reboot_gets_one_only_on_request() {
     let mut world = ordered();
     assert!(matches!(agent_step(&world, false, "boot"), Step::Decline(_)));
     world.edit_plan("p", |plan| {
-        plan.spec.after_drain.as_mut().unwrap().reboot = Some(crate::api::Reboot::Always);
+        plan.spec.after_drain.as_mut().unwrap().reboot = Some(drainplan_model::api::Reboot::Always);
     });
     let Step::Record(record) = agent_step(&world, false, "boot") else { panic!("the record comes first") };
     world.change("a", |node| _ = node.annotations.insert(names::REBOOTING.into(), record.into()));

@@ -1,10 +1,11 @@
 //! What makes a node worse, and who waits for it.
 
+use drainplan_model::cluster::{ContainerTrouble, Running};
+
 use super::bad_updates::{watched, weekly, weekly_spec};
 use super::machines::*;
 use super::ownership::{condition, new_boot};
 use super::*;
-use crate::cluster::{ContainerTrouble, Running};
 
 #[test]
 fn a_reboot_does_not_spread_a_rollout_that_kubernetes_has_stopped() {

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_model::api::{Command, MovedOwner, Problem, ProblemReason};
+use drainplan_model::cluster::{Cluster, Pod, RestartPolicy};
 use jiff::Timestamp;
 
-use crate::api::{Command, MovedOwner, Problem, ProblemReason};
-use crate::cluster::{Cluster, Pod, RestartPolicy};
 use crate::planner::context::Context;
 use crate::planner::messages;
 use crate::planner::pods::impact::{has_own_work, workload_name};

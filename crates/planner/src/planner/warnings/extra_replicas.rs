@@ -4,8 +4,9 @@
 
 use std::sync::Arc;
 
-use crate::api::{Problem, SurgedDeployment, WarningReason};
-use crate::cluster::{Cluster, Workload};
+use drainplan_model::api::{Problem, SurgedDeployment, WarningReason};
+use drainplan_model::cluster::{Cluster, Workload};
+
 use crate::planner::messages;
 
 /// Returns a warning for each of these Deployments that still has its replica.

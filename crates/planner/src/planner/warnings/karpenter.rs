@@ -1,6 +1,7 @@
 //! Plans that would do better if they left their nodes to Karpenter.
 
-use crate::api::{Problem, WaitFor, WarningReason};
+use drainplan_model::api::{Problem, WaitFor, WarningReason};
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;

@@ -1,8 +1,9 @@
 //! The risks that the start of a node takes. A preflight gives them in advance.
 
-use crate::api::{Problem, Then, WarningReason};
-use crate::cluster::Node;
-use crate::explain::{Treatment, completion_limit};
+use drainplan_explain::explain::{Treatment, completion_limit};
+use drainplan_model::api::{Problem, Then, WarningReason};
+use drainplan_model::cluster::Node;
+
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;

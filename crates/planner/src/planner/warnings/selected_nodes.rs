@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::{Problem, WarningReason, after};
+use drainplan_model::cluster::{Node, Text};
 use jiff::SignedDuration;
 
-use crate::api::{Problem, WarningReason, after};
-use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stop;
 use crate::planner::draft::plan::PlanDraft;

@@ -1,7 +1,8 @@
 //! Would anything label and reboot the nodes of a plan? If not, the plan would wait for ever, and look healthy.
 
-use crate::api::{DrainPlan, DrainPlanSpec, JobStep, Problem, WaitFor, WarningReason, names};
-use crate::cluster::{Cluster, Quota, Text};
+use drainplan_model::api::{DrainPlan, DrainPlanSpec, JobStep, Problem, WaitFor, WarningReason, names};
+use drainplan_model::cluster::{Cluster, Quota, Text};
+
 use crate::planner::context::Context;
 use crate::planner::gates::maintainable::has_agent;
 use crate::planner::messages;

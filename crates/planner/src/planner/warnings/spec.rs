@@ -1,6 +1,7 @@
 //! Fields of a spec that do not mean what they seem to.
 
-use crate::api::{DrainPlanSpec, IntOrPercent, Problem, WarningReason};
+use drainplan_model::api::{DrainPlanSpec, IntOrPercent, Problem, WarningReason};
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::api::{NodePhase, NodeStatus, Problem, ProblemReason, WarningReason, after, compose};
 use jiff::SignedDuration;
 
-use crate::api::{NodePhase, NodeStatus, Problem, ProblemReason, WarningReason, after, compose};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::health::comparison::Health;

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::api::{DrainPlanSpec, NodePhase, Problem, WaitFor, WarningReason};
-use crate::cluster::{Node, Text};
+use drainplan_model::api::{DrainPlanSpec, NodePhase, Problem, WaitFor, WarningReason};
+use drainplan_model::cluster::{Node, Text};
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::api::{MovedOwner, Problem, WarningReason};
+use drainplan_model::api::{MovedOwner, Problem, WarningReason};
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;

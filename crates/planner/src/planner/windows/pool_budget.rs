@@ -1,10 +1,10 @@
 //! When a disruption budget of a NodePool applies, and what it allows (`karpenter/pkg/apis/v1/nodepool.go`).
 
+use drainplan_model::api::{IntOrPercent, after};
+use drainplan_model::cluster::NodeBudget;
 use jiff::{SignedDuration, Timestamp};
 
 use super::calendar::Schedule;
-use crate::api::{IntOrPercent, after};
-use crate::cluster::NodeBudget;
 
 /// A disruption budget. It applies for some time after each match of a schedule, or always.
 #[derive(Debug)]

@@ -1,9 +1,9 @@
 //! Whether a plan may work at one instant.
 
+use drainplan_model::api::after;
 use jiff::{SignedDuration, Timestamp};
 
 use super::calendar::{Calendar, Open};
-use crate::api::after;
 
 /// How much of `timeouts.node` may be missing at the end of a window: 5 %, at most this.
 const MAX_GRACE: SignedDuration = SignedDuration::from_secs(30);

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::memory::{Permission, Right};
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodeCounts, names};
+use drainplan_model::cluster::{ObjectEvent, ObjectKind, OwnerRef, PodKey, Scale, WireObject};
 use jiff::{SignedDuration, Timestamp};
 use kube::core::Status;
 use serde_json::json;
 
 use super::*;
-use crate::api::{DrainPlan, DrainPlanStatus, NodeCounts, names};
-use crate::cluster::{ObjectEvent, ObjectKind, OwnerRef, PodKey, Scale, WireObject};
-use crate::memory::{Permission, Right};
 use crate::planner::PodDeletion;
 
 mod handover;
@@ -268,7 +268,7 @@ fn looks_at(reconciler: &Reconciler, eviction: &Evict, now: Now) -> bool {
 
 fn eviction() -> Evict {
     Evict {
-        pod: crate::cluster::PodKey { namespace: "shop".into(), name: "web-0".into() },
+        pod: drainplan_model::cluster::PodKey { namespace: "shop".into(), name: "web-0".into() },
         uid: "uid-web-0".into(),
         node: "a".into(),
         spends: vec![],
@@ -363,7 +363,7 @@ fn reads_a_pod_first_unless_its_name_is_unique() {
     let set = ("apps/v1", "ReplicaSet");
     let pod = |name: &str, prefix: Option<&str>| ObjectEvent::Applied(raw(name, prefix, set));
     let of = |name: &str| Evict {
-        pod: crate::cluster::PodKey { namespace: "shop".into(), name: name.into() },
+        pod: drainplan_model::cluster::PodKey { namespace: "shop".into(), name: name.into() },
         uid: format!("uid-{name}").into(),
         ..eviction()
     };

@@ -137,7 +137,7 @@ fn a_change_of_the_status_does_not_wait_after_writes_without_effect() {
     }
     setup.reconciler.observe(ObjectEvent::Deleted(node(9)), at(60_000));
     setup.run(60_000..60_001);
-    assert_eq!(setup.status().nodes[0].phase, crate::api::NodePhase::Skipped, "{:?}", setup.writes);
+    assert_eq!(setup.status().nodes[0].phase, drainplan_model::api::NodePhase::Skipped, "{:?}", setup.writes);
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn with_two_ended_plans() -> Reconciler {
         let mut ended = plan(9, false);
         (ended.metadata.name, ended.metadata.uid) = (Some(name.to_owned()), Some(format!("uid-{name}")));
         ended.metadata.annotations =
-            Some([(crate::api::names::ENDED.to_owned(), format!("{name}/uid-{name}"))].into());
+            Some([(drainplan_model::api::names::ENDED.to_owned(), format!("{name}/uid-{name}"))].into());
         let status = json!({"observedGeneration": ended.metadata.generation, "phase": "Completed", "finishedAt": "2027-01-15T07:00:00Z",
             "columns": {"phase": "Completed"}});
         ended.status = serde_json::from_value(status).unwrap();

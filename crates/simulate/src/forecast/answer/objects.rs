@@ -2,10 +2,9 @@
 
 use std::fmt;
 
+use drainplan_model::api::Problem;
+use drainplan_model::cluster::{BudgetKey, Cluster, Pod};
 use serde::Serialize;
-
-use crate::api::Problem;
-use crate::cluster::{BudgetKey, Cluster, Pod};
 
 /// Kind, namespace and name of an object.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::words::list;
+use drainplan_model::api::{PlanWarning, Problem};
 use jiff::{SignedDuration, Timestamp};
 use serde::Serialize;
 
 use super::verdict::{NotChecked, Verdict};
-use crate::api::words::list;
-use crate::api::{PlanWarning, Problem};
 
 /// When a plan will be done, and what holds it up. Programs read its JSON, so its keys stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -251,5 +251,5 @@ impl NoRoom {
 /// Formats seconds, such as `1h 4m`. Seconds are left out of longer times.
 #[must_use]
 pub fn span(seconds: i64) -> String {
-    crate::api::words::span(SignedDuration::from_secs(seconds))
+    drainplan_model::api::words::span(SignedDuration::from_secs(seconds))
 }

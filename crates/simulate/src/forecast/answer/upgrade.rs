@@ -1,12 +1,12 @@
 //! The forecast of an upgrade, as people and programs read it. Programs read its JSON, so its keys stay.
 
+use drainplan_planner::planner::HelpedWorkload;
 use jiff::Timestamp;
 use serde::Serialize;
 
 use super::objects::PoolProblem;
 use super::verdict::{NotChecked, Verdict};
 use crate::forecast::question::providers::Provider;
-use crate::planner::HelpedWorkload;
 
 /// How the next upgrade of each pool would go.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

@@ -3,11 +3,12 @@
 //! With two batches and a soak of an hour, the new nodes join after 180 s, and all old nodes are cordoned. The first batch is drained
 //! until 300 s, and the second until 420 s. All old machines end at 4,020 s.
 
+use drainplan_model::cluster::Text;
+
 use super::cloud::Cloud;
 use super::drain::Drain;
 use super::limits::Limit;
 use super::upgrade::Run;
-use crate::cluster::Text;
 use crate::forecast::answer::objects::ObjectName;
 use crate::forecast::question::pool::seconds;
 use crate::forecast::question::strategies::LONGEST;

@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Clock, Explainer, Thresholds, Wait};
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::{Outlook, Reason};
+use drainplan_model::cluster::{BudgetKey, Cluster, Pod, Text};
+use drainplan_planner::other_drains::policy_of_any_drainer;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Outlook, Reason};
-use crate::cluster::{BudgetKey, Cluster, Pod, Text};
-use crate::explain::{Clock, Explainer, Thresholds, Wait};
 use crate::forecast::answer::objects::ObjectName;
 use crate::forecast::question::pool::seconds;
-use crate::memory::Memory;
-use crate::other_drains::policy_of_any_drainer;
 use crate::simulate::{Hold, Refusal, World};
 
 /// What is at fault.

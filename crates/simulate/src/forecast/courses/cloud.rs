@@ -6,12 +6,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Node, Text};
+
 use super::causes::{self, Drainer, Overdue};
 use super::drain::Drain;
 use super::limits::Limit;
 use super::new_node::Image;
 use super::upgrade::Run;
-use crate::cluster::{Node, Text};
 use crate::forecast::answer::upgrade::NodeResult;
 use crate::forecast::question::strategy::AtLimit;
 use crate::simulate::Doubt;

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::cluster::{Pod, Text};
+use drainplan_model::cluster::{Pod, Text};
+
 use crate::simulate::World;
 
 pub const RETRY: i64 = 5;

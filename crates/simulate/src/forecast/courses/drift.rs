@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 
 use super::causes::{self, Drainer, Overdue};
 use super::limits::Limit;
 use super::upgrade::Run;
-use crate::cluster::Text;
 use crate::forecast::answer::upgrade::{NodeResult, NodeUpgrade};
 use crate::simulate::{Delay, Drift, Report};
 

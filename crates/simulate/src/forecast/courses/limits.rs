@@ -4,11 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
+use drainplan_model::api::{DrainPlan, visible_line};
+use drainplan_model::cluster::{Cluster, Node, OwnerRef, Pod, Scale, Text, Workload};
+use drainplan_planner::planner::selects;
 use jiff::Timestamp;
-
-use crate::api::{DrainPlan, visible_line};
-use crate::cluster::{Cluster, Node, OwnerRef, Pod, Scale, Text, Workload};
-use crate::planner::selects;
 
 /// How many pods that are wanted and do not exist a simulation creates, for all workloads together.
 const MAX_MISSING_PODS: u64 = 5_000;

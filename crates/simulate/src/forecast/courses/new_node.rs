@@ -4,10 +4,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Cluster, Labels, Node, Requirement, Taint, Text};
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::cluster::{Cluster, Labels, Node, Requirement, Taint, Text};
 use crate::forecast::question::pool::{Pool, moving_pods, zone};
 use crate::forecast::question::providers::Provider;
 use crate::simulate::{Doubt, World};

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_explain::explain::runs_only_once;
+use drainplan_explain::scheduler::is_tied_to;
+use drainplan_model::cluster::{Cluster, Pod, RestartPolicy, Text};
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
-use crate::cluster::{Cluster, Pod, RestartPolicy, Text};
-use crate::explain::runs_only_once;
 use crate::forecast::answer::objects::ObjectName;
 use crate::forecast::question::pod_times::has_volume_for_one_node;
-use crate::scheduler::is_tied_to;
 
 /// Why a workload has no Ready pod. The worst causes come first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

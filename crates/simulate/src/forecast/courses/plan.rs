@@ -4,21 +4,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::time::Duration;
 
+use drainplan_explain::explain::has_operator_rule;
+use drainplan_model::api::{
+    Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NeedState, NodeNames, NodePhase, NodeReason,
+    NodeSignal, NodeStatus, PlanPhase, PlanWarning, Problem, Reason, StallReason, WaitFor, WarningReason,
+    condition,
+};
+use drainplan_model::cluster::{BudgetKey, Cluster, Devices, Text};
+use drainplan_planner::planner::{ListedMaintenance, Settings, selects};
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
 use super::limits::{self, Bounded, Limit};
 use super::resolution::{self, TICKS_PER_NODE};
-use crate::api::{
-    Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NeedState, NodeNames, NodePhase, NodeReason,
-    NodeSignal, NodeStatus, PlanPhase, PlanWarning, Problem, Reason, StallReason, WaitFor, WarningReason,
-    condition,
-};
-use crate::cluster::{BudgetKey, Cluster, Devices, Text};
-use crate::explain::has_operator_rule;
 use crate::forecast::question::plan::Question;
 use crate::forecast::question::pod_times::Learner;
-use crate::planner::{ListedMaintenance, Settings, selects};
 use crate::simulate::{Delay, Drift, MaintenanceSetup, TraceEvent, Work, World};
 
 /// How long a maintenance takes if none was seen.

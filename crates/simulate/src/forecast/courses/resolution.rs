@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use drainplan_model::cluster::Cluster;
 use jiff::SignedDuration;
 
-use crate::cluster::Cluster;
 use crate::simulate::{Span, Timing};
 
 /// How long a decision takes for each pod of the cluster, and in all. A longer decision takes in more changes at once, which keeps

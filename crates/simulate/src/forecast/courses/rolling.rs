@@ -6,11 +6,12 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use drainplan_model::cluster::{Node, Text};
+
 use super::cloud::Cloud;
 use super::drain::Drain;
 use super::limits::Limit;
 use super::upgrade::Run;
-use crate::cluster::{Node, Text};
 use crate::forecast::question::pool::zone;
 use crate::forecast::question::strategy::{AtLimit, NewNodes};
 

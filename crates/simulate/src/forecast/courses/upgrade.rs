@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::api::after;
+use drainplan_model::cluster::{BudgetKey, Cluster, Node, Text};
 use jiff::{SignedDuration, Timestamp};
 
 use super::causes::Causes;
 use super::limits::Limit;
 use super::new_node::Image;
 use super::outages::Outages;
-use crate::api::after;
-use crate::cluster::{BudgetKey, Cluster, Node, Text};
 use crate::forecast::answer::objects::ObjectName;
 use crate::forecast::answer::upgrade::{NodeResult, NodeUpgrade};
 use crate::forecast::answer::verdict::Verdict;

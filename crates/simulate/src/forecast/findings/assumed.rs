@@ -1,7 +1,8 @@
 //! The strategy of a pool in sentences.
 
-use crate::api::IntOrPercent;
-use crate::api::words::count;
+use drainplan_model::api::IntOrPercent;
+use drainplan_model::api::words::count;
+
 use crate::forecast::answer::plan::span;
 use crate::forecast::answer::upgrade::AssumedUpgrade;
 use crate::forecast::question::pool::Pool;

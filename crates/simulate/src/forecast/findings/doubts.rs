@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::api::{ImpactKind, Message, Problem, ProblemSeverity, Reason, Remedy};
+use drainplan_model::cluster::{BudgetKey, Pod, RestartPolicy};
+
 use super::problems::{Writer, held};
-use crate::api::{ImpactKind, Message, Problem, ProblemSeverity, Reason, Remedy};
-use crate::cluster::{BudgetKey, Pod, RestartPolicy};
 use crate::forecast::answer::objects::{ObjectName, PoolProblem};
 use crate::forecast::answer::plan::span;
 use crate::forecast::courses::causes::{Cause, Culprit, Found};

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::api::words::count;
-use crate::api::{DrainPlan, JobStep, Reason, condition};
-use crate::cluster::{Cluster, Node, Pod, System, Unmodelled};
+use drainplan_explain::scheduler::unmodelled;
+use drainplan_model::api::words::count;
+use drainplan_model::api::{DrainPlan, JobStep, Reason, condition};
+use drainplan_model::cluster::{Cluster, Node, Pod, System, Unmodelled};
+use drainplan_planner::planner::{is_predictable, selects};
+
 use crate::forecast::answer::verdict::NotChecked;
 use crate::forecast::courses::plan::Course;
-use crate::planner::{is_predictable, selects};
-use crate::scheduler::unmodelled;
 use crate::simulate::NEW_NODE;
 
 /// Returns the gaps of a plan's forecast.

@@ -1,10 +1,10 @@
 //! The sentences about nodes that Karpenter does not take, and about pods that nobody evicts.
 
+use drainplan_model::api::words::{count, instant, list};
+use drainplan_model::api::{Command, Message, NodeReason, Problem, Reason, Remedy, names};
+use drainplan_model::cluster::{Cluster, Pod, RestartPolicy};
 use jiff::Timestamp;
 
-use crate::api::words::{count, instant, list};
-use crate::api::{Command, Message, NodeReason, Problem, Reason, Remedy, names};
-use crate::cluster::{Cluster, Pod, RestartPolicy};
 use crate::forecast::answer::plan::span;
 use crate::forecast::courses::causes::Found;
 use crate::forecast::question::pool::Pool;

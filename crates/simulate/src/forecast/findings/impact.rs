@@ -1,11 +1,12 @@
 //! The sentences about what even a successful upgrade costs.
 
-use crate::api::{ImpactKind, Message, Problem, Reason, Remedy};
+use drainplan_model::api::{ImpactKind, Message, Problem, Reason, Remedy};
+use drainplan_planner::planner::HelpedWorkload;
+
 use crate::forecast::answer::objects::{ObjectName, PoolProblem, Shared};
 use crate::forecast::answer::plan::span;
 use crate::forecast::courses::outages::{Outage, Why};
 use crate::forecast::courses::upgrade::Course;
-use crate::planner::HelpedWorkload;
 
 /// Returns the problems of workloads that lose their Ready pods. `forces_pods` says whether the provider really deletes the pods that
 /// are left.

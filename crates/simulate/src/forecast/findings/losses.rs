@@ -3,16 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::explain::losses::losses;
+use drainplan_explain::explain::{Clock, PodLoss};
+use drainplan_explain::scheduler::is_local_to;
+use drainplan_model::api::words::{list, plural};
+use drainplan_model::api::{ImpactKind, Loss, Message, NodeFate, Problem, Remedy};
+use drainplan_model::cluster::{Cluster, Node, PersistentVolume, Pod, Text};
 use jiff::Timestamp;
 
-use crate::api::words::{list, plural};
-use crate::api::{ImpactKind, Loss, Message, NodeFate, Problem, Remedy};
-use crate::cluster::{Cluster, Node, PersistentVolume, Pod, Text};
-use crate::explain::losses::losses;
-use crate::explain::{Clock, PodLoss};
 use crate::forecast::answer::objects::{ObjectName, PoolProblem};
 use crate::forecast::question::pool::Pool;
-use crate::scheduler::is_local_to;
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 

@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Clock, Explainer};
+use drainplan_model::api::{PodPolicy, Problem};
+use drainplan_model::cluster::{BudgetKey, Cluster, Node};
+use drainplan_planner::planner::remedies;
 use jiff::Timestamp;
-
-use crate::api::{PodPolicy, Problem};
-use crate::cluster::{BudgetKey, Cluster, Node};
-use crate::explain::{Clock, Explainer};
-use crate::planner::remedies;
 
 /// Returns one error for each such budget with a pod on these nodes.
 pub fn blockers<'c>(

@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::api::words::list;
+use drainplan_model::api::{ImpactKind, Message, NodeReason, Problem, Remedy};
+use drainplan_model::cluster::{ClosedWebhook, Cluster, NODE_POOL, Node, Pod};
 use jiff::{SignedDuration, Timestamp};
-
-use crate::api::words::list;
-use crate::api::{ImpactKind, Message, NodeReason, Problem, Remedy};
-use crate::cluster::{ClosedWebhook, Cluster, NODE_POOL, Node, Pod};
 
 /// The priority of `system-node-critical`.
 const NODE_CRITICAL: i32 = 2_000_001_000;

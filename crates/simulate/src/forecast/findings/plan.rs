@@ -1,16 +1,16 @@
 //! What the course of a plan shows.
 
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeReason, Problem, WarningReason};
+use drainplan_planner::planner::{Calendar, impact_as_problems, refused_losses, remedies, selects};
 use jiff::Timestamp;
 use kube::ResourceExt;
 
 use super::gaps;
 use super::unread::absent_kinds;
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeReason, Problem, WarningReason};
 use crate::forecast::answer::plan::{Assumed, BudgetForecast, Forecast, NoRoom, NodeForecast, Wait};
 use crate::forecast::answer::verdict::Verdict;
 use crate::forecast::courses::plan::{Course, NodeCourse, WaitCourse, maintenance};
 use crate::forecast::question::plan::Question;
-use crate::planner::{Calendar, impact_as_problems, refused_losses, remedies, selects};
 
 pub fn report(
     plan: &DrainPlan,

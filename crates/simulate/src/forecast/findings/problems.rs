@@ -3,13 +3,17 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::explain::Wait;
+use drainplan_explain::scheduler::{is_predictable, is_tied_to, unmodelled};
+use drainplan_model::api::words::{count, list, number, plural};
+use drainplan_model::api::{Command, Message, Problem, Reason, Remedy, RemedyKind};
+use drainplan_model::cluster::{
+    BudgetKey, Cluster, Operator, Pod, Requirement, Text, Unmodelled, WorkloadKind,
+};
+use drainplan_planner::planner::{remedies, workload_name};
 use jiff::Timestamp;
 
 use super::holds;
-use crate::api::words::{count, list, number, plural};
-use crate::api::{Command, Message, Problem, Reason, Remedy, RemedyKind};
-use crate::cluster::{BudgetKey, Cluster, Operator, Pod, Requirement, Text, Unmodelled, WorkloadKind};
-use crate::explain::Wait;
 use crate::forecast::answer::objects::{ObjectName, PoolProblem};
 use crate::forecast::answer::plan::span;
 use crate::forecast::courses::causes::{Cause, Culprit, Found, Slow};
@@ -18,8 +22,6 @@ use crate::forecast::question::providers::Provider;
 use crate::forecast::question::strategy::NewNodes;
 use crate::forecast::trials::budgets::{Unavailable, patch};
 use crate::forecast::trials::faster::Faster;
-use crate::planner::{remedies, workload_name};
-use crate::scheduler::{is_predictable, is_tied_to, unmodelled};
 use crate::simulate::Refusal;
 
 /// Writes the problems of one pool.

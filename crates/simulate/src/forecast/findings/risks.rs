@@ -3,19 +3,20 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_model::api::words::list;
+use drainplan_model::api::{Message, Outlook, PodPolicy, Problem, ProblemSeverity, Reason, Remedy, Surge};
+use drainplan_model::cluster::{BudgetKey, Cluster, Pod};
+use drainplan_planner::other_drains::policy_of_any_drainer;
+use drainplan_planner::planner::remedies;
+
 use super::impact::of_workload;
 use super::problems::Writer;
 use super::{minimum, new_machines};
-use crate::api::words::list;
-use crate::api::{Message, Outlook, PodPolicy, Problem, ProblemSeverity, Reason, Remedy, Surge};
-use crate::cluster::{BudgetKey, Cluster, Pod};
 use crate::forecast::answer::objects::{ObjectName, PoolProblem};
 use crate::forecast::answer::plan::span;
 use crate::forecast::courses::causes;
 use crate::forecast::question::pool::Pool;
 use crate::forecast::question::providers::Provider;
-use crate::other_drains::policy_of_any_drainer;
-use crate::planner::remedies;
 
 /// Returns these risks, unless a simulation has named their object already.
 pub fn of_pool(writer: &Writer<'_>, named: &[&PoolProblem]) -> Vec<PoolProblem> {

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::api::words::list;
-use crate::api::{Message, Problem, Remedy};
-use crate::cluster::{Amount, ClosedWebhook, Cluster, NODE_POOL, Node, OwnerRef, Pdb, Pod, Scale};
+use drainplan_model::api::words::list;
+use drainplan_model::api::{Message, Problem, Remedy};
+use drainplan_model::cluster::{Amount, ClosedWebhook, Cluster, NODE_POOL, Node, OwnerRef, Pdb, Pod, Scale};
 
 /// The reason of each of these problems.
 const NOT_READ: &str = "NotRead";

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_model::api::words::count;
+use drainplan_model::api::{Message, Problem, Remedy};
+use drainplan_model::cluster::Node;
+
 use super::losses::{LocalVolumes, deleted_empty_dirs};
 use super::problems::Writer;
 use super::{assumed, doubts, impact, risks, unread};
-use crate::api::words::count;
-use crate::api::{Message, Problem, Remedy};
-use crate::cluster::Node;
 use crate::forecast::answer::objects::PoolProblem;
 use crate::forecast::answer::plan::span;
 use crate::forecast::answer::upgrade::{Excuse, NodeResult, NodeUpgrade, PoolForecast};

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::scheduler::{Fit, Load, Moves, Scene};
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::{
+    Cluster, Node, Pdb, Placement, Pod, PodPhase, Surge, Text, Workload, WorkloadKind,
+};
 use jiff::Timestamp;
-
-use crate::api::DrainPlan;
-use crate::cluster::{Cluster, Node, Pdb, Placement, Pod, PodPhase, Surge, Text, Workload, WorkloadKind};
-use crate::scheduler::{Fit, Load, Moves, Scene};
 
 /// Changes the cluster as if the manifests were applied. They have the pods of their workloads. Returns what was changed.
 pub fn lay_over(cluster: &mut Cluster, manifests: &Cluster, now: Timestamp) -> Vec<String> {

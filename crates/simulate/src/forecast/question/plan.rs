@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use drainplan_explain::memory::Terminations;
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::Cluster;
+use drainplan_planner::planner::Settings;
 use jiff::Timestamp;
 
-use crate::api::DrainPlan;
-use crate::cluster::Cluster;
-use crate::memory::Terminations;
-use crate::planner::Settings;
 use crate::simulate::Case;
 
 /// A plan and the cluster that it is about to drain.

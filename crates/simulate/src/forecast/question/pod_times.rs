@@ -3,12 +3,12 @@
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use drainplan_model::cluster::{Cluster, Pod, PreStop, Text};
 use foldhash::HashMap;
 use jiff::Timestamp;
 
 use super::plan::Assumptions;
 use super::start_times::StartTimes;
-use crate::cluster::{Cluster, Pod, PreStop, Text};
 use crate::simulate::{Extremes, PodTimes};
 
 /// How long an operator takes to move a pod.

@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::api::{IntOrPercent, Nodes};
+use drainplan_model::cluster::{Cluster, Node, Pod, ZONE};
+use drainplan_planner::planner::selects;
 use jiff::Timestamp;
 
 use super::plan::Assumptions;
 use super::providers::Provider;
 use super::strategies::{self, Choice, LONGEST, Planned, PoolSettings, SHRINKS};
 use super::strategy::{AtLimit, NewNodes, Strategy, Successor};
-use crate::api::{IntOrPercent, Nodes};
-use crate::cluster::{Cluster, Node, Pod, ZONE};
-use crate::planner::selects;
 use crate::simulate::karpenter_timeout;
 
 /// How long a new node takes until it is Ready. No provider documents that.

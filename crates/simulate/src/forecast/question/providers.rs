@@ -1,8 +1,7 @@
 //! The programs that replace the nodes of a pool, and the labels by which their pools are known.
 
+use drainplan_model::cluster::{Cloud, NODE_POOL, Node, Text};
 use serde::Serialize;
-
-use crate::cluster::{Cloud, NODE_POOL, Node, Text};
 
 /// A program that replaces the nodes of a pool.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]

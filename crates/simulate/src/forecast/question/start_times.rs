@@ -6,7 +6,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::cluster::{Cluster, Pod, Startup};
+use drainplan_model::cluster::{Cluster, Pod, Startup};
 
 /// A longer time shows nothing.
 const LONGEST: u16 = 6 * 3600;

@@ -1,6 +1,6 @@
 //! How the nodes of a pool are replaced, as a value. `strategies/` has the values of each provider.
 
-use crate::api::IntOrPercent;
+use drainplan_model::api::IntOrPercent;
 
 /// When a provider adds nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

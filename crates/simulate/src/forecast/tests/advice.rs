@@ -104,7 +104,7 @@ fn a_forecast_does_not_repeat_the_hint_of_the_status() {
 #[test]
 fn names_the_limit_of_the_controller_where_more_nodes_would_help() {
     let mut question = fleet(100, json!({"order": "Fastest", "maxConcurrentNodes": 8}));
-    question.settings.max_cordoned_nodes = crate::api::IntOrPercent::Int(1);
+    question.settings.max_cordoned_nodes = drainplan_model::api::IntOrPercent::Int(1);
     let advice = forecast(&question).unwrap().describe_pace().unwrap();
     assert!(advice.contains("allows 1 (maxCordonedNodes)") && !advice.contains("nothing"), "{advice}");
 }

@@ -2,11 +2,11 @@
 
 use std::ops::ControlFlow;
 
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::Node;
 use serde_json::json;
 
 use super::{NOW, ONE_REBOOT, reboots};
-use crate::api::DrainPlan;
-use crate::cluster::Node;
 use crate::forecast::{Question, watch};
 
 #[test]

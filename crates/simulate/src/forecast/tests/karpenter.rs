@@ -110,7 +110,7 @@ fn a_node_that_expires_within_a_day_is_drained_whatever_holds_it() {
 #[test]
 fn a_plan_meets_the_same_budgets() {
     for (nodes, verdict) in [("1", Verdict::Succeeds), ("0", Verdict::Fails)] {
-        let label = crate::api::names::REPLACEMENT_REQUIRED;
+        let label = drainplan_model::api::names::REPLACEMENT_REQUIRED;
         let drifted = json!({"metadata": {"labels": {label: "true"}}});
         let budgets = json!({"spec": {"disruption": {"budgets": [{"nodes": nodes}]}}});
         let objects =

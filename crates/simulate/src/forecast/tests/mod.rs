@@ -16,15 +16,15 @@ mod worst_cases;
 use std::ops::ControlFlow;
 use std::time::Duration;
 
+use drainplan_explain::memory::ExpectedCourse;
+use drainplan_model::api::*;
+use drainplan_model::cluster::Files;
+use drainplan_planner::planner::Settings;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::courses::{limits, resolution};
 use super::*;
-use crate::api::*;
-use crate::cluster::Files;
-use crate::memory::ExpectedCourse;
-use crate::planner::Settings;
 
 const NOW: Timestamp = Timestamp::constant(1_800_000_000, 0);
 

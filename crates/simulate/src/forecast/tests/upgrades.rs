@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_model::api::IntOrPercent;
+
 use super::*;
-use crate::api::IntOrPercent;
 use crate::forecast::upgrade::{
     self, Changes, NoUpgradeForecast, NodeResult, PoolForecast, PoolProblem, Provider, UpgradeQuestion,
 };
@@ -145,7 +146,8 @@ fn a_number_that_helps_only_one_pool_says_so() {
         let mut report = upgrade::forecast(&question, &OneByOne).unwrap();
         let hopeless = report.pools.iter_mut().find(|pool| pool.name != helped).unwrap();
         hopeless.problems[0].advised_allowance = None;
-        hopeless.problems[0].problem.message.remedies = vec![crate::api::Remedy::other("add a new pool")];
+        hopeless.problems[0].problem.message.remedies =
+            vec![drainplan_model::api::Remedy::other("add a new pool")];
         let [(_, told)] = &report.outline(true).errors[..] else { panic!("{report:#?}") };
         let [number, other] = &told.message.remedies[..] else { panic!("{told:#?}") };
         assert!(

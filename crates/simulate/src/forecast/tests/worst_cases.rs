@@ -1,8 +1,9 @@
 //! The worst cases of an upgrade that depend on the present time, or need many pods. `tests/verdicts.rs` of the plugin has the others.
 
+use drainplan_model::api::IntOrPercent;
+
 use super::upgrades::pool;
 use super::*;
-use crate::api::IntOrPercent;
 use crate::forecast::upgrade::{self, Provider};
 
 const NODES: [&str; 3] = ["a", "b", "c"];

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::budget;
+use drainplan_model::api::{Command, NodePhase};
+use drainplan_model::cluster::{Amount, BudgetKey, Cluster, Pdb, Pod};
 use jiff::Timestamp;
 
 use super::changes::{Trial, Trials};
-use crate::api::{Command, NodePhase};
-use crate::budget;
-use crate::cluster::{Amount, BudgetKey, Cluster, Pdb, Pod};
 use crate::forecast::answer::plan::{BudgetForecast, FasterBy};
 use crate::forecast::courses::plan::Course;
 use crate::forecast::question::plan::Question;

@@ -3,17 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_model::api::{Outlook, Reason};
+use drainplan_model::cluster::{BudgetKey, Node, RestartPolicy};
+use drainplan_planner::reconciler::Random;
+
 use super::room;
 use super::simulator::{PoolTrials, SPARE_PODS};
 use super::suspects::{self, Suspect, Suspects};
-use crate::api::{Outlook, Reason};
-use crate::cluster::{BudgetKey, Node, RestartPolicy};
 use crate::forecast::answer::verdict::Verdict;
 use crate::forecast::courses::causes::{Cause, Causes, Culprit};
 use crate::forecast::courses::limits::Limit;
 use crate::forecast::courses::upgrade::{Course, Trial};
 use crate::forecast::question::pool::Pool;
-use crate::reconciler::Random;
 use crate::simulate::{Case, Doubt, Doubts, Hold};
 
 /// For how many kinds of budgets the worst order is simulated at least, and how many pods these trials may have together beyond that.

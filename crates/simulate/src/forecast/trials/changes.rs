@@ -1,12 +1,12 @@
 //! Simulations with one change each. Several may run before their results are needed, which changes no result.
 
+use drainplan_model::api::words::count;
+use drainplan_model::api::{DrainPlan, IntOrPercent, NodeOrder, NodePhase};
+use drainplan_model::cluster::Pdb;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
 use super::workers::{Progress, Workers};
-use crate::api::words::count;
-use crate::api::{DrainPlan, IntOrPercent, NodeOrder, NodePhase};
-use crate::cluster::Pdb;
 use crate::forecast::courses::plan::{Course, run};
 use crate::forecast::question::plan::Question;
 

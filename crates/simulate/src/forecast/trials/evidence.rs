@@ -4,10 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use drainplan_model::cluster::BudgetKey;
+
 use super::cases::{self, Cases, Tried};
 use super::faster::{self, Faster};
 use super::simulator::PoolTrials;
-use crate::cluster::BudgetKey;
 use crate::forecast::courses::causes::{Culprit, Found};
 use crate::forecast::courses::limits::Limit;
 use crate::forecast::courses::upgrade::Trial;

@@ -6,12 +6,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use drainplan_explain::budget;
+use drainplan_model::api::words::number;
+use drainplan_model::cluster::{BudgetKey, Pdb};
+
 use super::budgets::Unavailable;
 use super::cases::Cases;
 use super::simulator::PoolTrials;
-use crate::api::words::number;
-use crate::budget;
-use crate::cluster::{BudgetKey, Pdb};
 use crate::forecast::courses::causes::{Cause, Culprit, Slow};
 use crate::forecast::courses::upgrade::{Course, Trial};
 

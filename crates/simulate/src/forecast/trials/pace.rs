@@ -2,13 +2,14 @@
 
 use std::collections::VecDeque;
 
+use drainplan_model::api::{DrainPlan, NodePhase};
+use drainplan_model::cluster::{Cluster, System};
+use drainplan_planner::planner::{CordonedNode, selects};
+
 use super::changes::{Summary, Trial, Trials};
-use crate::api::{DrainPlan, NodePhase};
-use crate::cluster::{Cluster, System};
 use crate::forecast::answer::plan::FasterBy;
 use crate::forecast::courses::plan::{Course, maintenance};
 use crate::forecast::question::plan::Question;
-use crate::planner::{CordonedNode, selects};
 
 /// So many nodes at once are tried, or twice as many as the plan allows, if it has so many.
 const MANY: usize = 50;

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::cluster::{Cluster, Node, Pod};
+use drainplan_explain::scheduler::Load;
+use drainplan_model::cluster::{Cluster, Node, Pod};
+
 use crate::forecast::question::pool::{Pool, moving_pods, zone};
 use crate::forecast::question::strategy::NewNodes;
-use crate::scheduler::Load;
 
 /// Returns two orders for a pool that is short of room: the nodes with the most guarded pods that are bound to a zone first, and last.
 pub fn extreme_orders<'q>(cluster: &Cluster, pool: &Pool<'q>) -> [Vec<&'q Arc<Node>>; 2] {

@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use drainplan_explain::explain::{Clock, Explainer, Need};
+use drainplan_model::api::names;
+use drainplan_model::cluster::{BudgetKey, Cluster, NODE_POOL, Node, Pdb, Pod, Text};
+use drainplan_planner::planner::{Helper, has_foreign_hold};
+
 use super::workers::{Progress, Workers};
-use crate::api::names;
-use crate::cluster::{BudgetKey, Cluster, NODE_POOL, Node, Pdb, Pod, Text};
-use crate::explain::{Clock, Explainer, Need};
 use crate::forecast::answer::upgrade::Effort;
 use crate::forecast::courses::causes::Causes;
 use crate::forecast::courses::limits::{self, Bounded, Limit};
@@ -18,7 +20,6 @@ use crate::forecast::question::pod_times::Learner;
 use crate::forecast::question::pool::{Pool, UpgradeQuestion};
 use crate::forecast::question::providers::Provider;
 use crate::forecast::question::strategy::NewNodes;
-use crate::planner::{Helper, has_foreign_hold};
 use crate::simulate::Rewindable;
 
 /// How many pods the whole simulations may move that only make an answer more precise. A large cluster has none of them.

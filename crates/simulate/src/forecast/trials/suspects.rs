@@ -7,10 +7,13 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use drainplan_explain::budget::{self, scaled};
+use drainplan_model::api::words::number;
+use drainplan_model::cluster::{
+    BudgetKey, Cluster, Node, Pdb, Pod, Quota, RestartPolicy, Text, WorkloadKind,
+};
+
 use super::simulator::{PoolTrials, Simulator};
-use crate::api::words::number;
-use crate::budget::{self, scaled};
-use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, Quota, RestartPolicy, Text, WorkloadKind};
 use crate::forecast::courses::drain::RETRY;
 use crate::forecast::courses::upgrade::Trial;
 use crate::forecast::question::pool::{Pool, moving_pods, seconds};

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::OnceLock;
 
-use crate::api::words::{count, list};
+use drainplan_model::api::words::{count, list};
 
 /// A way to run simulations that do not depend on each other.
 pub trait Workers: Sync {

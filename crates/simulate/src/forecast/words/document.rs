@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_model::api::words::capitalized;
+use drainplan_model::api::{ClusterFlags, Wording};
+
 use super::markup::{Block, Step};
 use super::outline::Outline;
-use crate::api::words::capitalized;
-use crate::api::{ClusterFlags, Wording};
 use crate::forecast::answer::objects::PoolProblem;
 use crate::forecast::answer::upgrade::{PoolForecast, UpgradeForecast, UpgradeInputs};
 

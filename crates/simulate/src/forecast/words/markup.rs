@@ -1,6 +1,6 @@
 //! A report as Markdown or HTML. Each text stays text, because names and messages come from the cluster.
 
-use crate::api::visible_line;
+use drainplan_model::api::visible_line;
 
 /// The style sheet of the page.
 pub const STYLE: &str = include_str!("page.css");

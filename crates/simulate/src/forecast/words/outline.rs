@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::words::{count, list, plural};
-use crate::api::{ImpactKind, Message, Problem, Remedy, RemedyKind};
+use drainplan_model::api::words::{count, list, plural};
+use drainplan_model::api::{ImpactKind, Message, Problem, Remedy, RemedyKind};
+
 use crate::forecast::answer::objects::{ObjectName, PoolProblem};
 use crate::forecast::answer::plan::span;
 use crate::forecast::answer::upgrade::{Excuse, PoolForecast, UpgradeForecast};

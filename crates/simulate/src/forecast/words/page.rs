@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use drainplan_model::api::after;
 use jiff::{SignedDuration, Timestamp};
 
 use super::markup::{escape, page_with, paragraph, table};
-use crate::api::after;
 use crate::forecast::answer::plan::{Forecast, NodeForecast, span};
 
 /// The timeline is so many units long.

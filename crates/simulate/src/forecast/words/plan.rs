@@ -1,6 +1,7 @@
 //! The sentences about the forecast of a plan that the terminal and the page share.
 
-use crate::api::words::count;
+use drainplan_model::api::words::count;
+
 use crate::forecast::answer::plan::{Assumed, Forecast, span};
 use crate::forecast::findings::unread::describe_absent;
 

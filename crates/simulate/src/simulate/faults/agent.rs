@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
+use drainplan_model::api::names;
+use drainplan_model::cluster::{Claim, Text};
+use drainplan_planner::planner::agent::{self, Machine, Step};
+
 use super::pending::{FaultEvent, Reboot};
-use crate::api::names;
-use crate::cluster::{Claim, Text};
-use crate::planner::agent::{self, Machine, Step};
 use crate::simulate::components::NodeStep;
 use crate::simulate::setup::Delay;
 use crate::simulate::state::{Event, WorldState};
@@ -91,7 +92,7 @@ pub(super) fn look(world: &mut WorldState, name: &Text) {
         world.record(TraceEvent::RebootAsked { node: node.clone() });
     }
     world.faults.reboots.insert(name.clone(), Reboot { is_awake: false, ..reboot });
-    if crate::planner::has_drained_label(&node) {
+    if drainplan_planner::planner::has_drained_label(&node) {
         wake_agent(world, name);
     }
 }

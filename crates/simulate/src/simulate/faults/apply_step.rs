@@ -2,6 +2,12 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::memory::Permission;
+use drainplan_model::api::{
+    DrainPlan, Eviction, IntOrPercent, Nodes, PlanDuration, PodPolicy, Repeat, Timeouts, names,
+};
+use drainplan_model::cluster::{BudgetKey, Node, NodeCondition, Pod, PodKey, Taint, Text, VolumeAttachment};
+use drainplan_planner::planner::{Acceptance, Evict};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::crash_loop::{fail_pod, set_node_pods_broken};
@@ -10,12 +16,6 @@ use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
 use super::watches::{break_watch, fail_watch, repeat_watch, restart_server, resume_watch, stall_watch};
 use super::{agent, autoscaler, command, dependencies, hooks, longhorn, new_pods, rollout};
-use crate::api::{
-    DrainPlan, Eviction, IntOrPercent, Nodes, PlanDuration, PodPolicy, Repeat, Timeouts, names,
-};
-use crate::cluster::{BudgetKey, Node, NodeCondition, Pod, PodKey, Taint, Text, VolumeAttachment};
-use crate::memory::Permission;
-use crate::planner::{Acceptance, Evict};
 use crate::simulate::components::NodeStep;
 use crate::simulate::disruption::{put_budget, wake_all_budgets};
 use crate::simulate::kubelet::{comes_back, revive_as, silence};

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::api::names;
+use drainplan_model::cluster::{Cluster, Node, Pod, REMOVAL_TAINTS};
 use jiff::SignedDuration;
 
 use super::pending::{Autoscaler, FaultEvent};
 use super::scenario::ScenarioStep;
-use crate::api::names;
-use crate::cluster::{Cluster, Node, Pod, REMOVAL_TAINTS};
 use crate::simulate::setup::NodeSetup;
 use crate::simulate::state::{Event, WorldState};
 

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::memory::{Memory, Permission};
+use drainplan_model::api::{DrainPlan, names};
+use drainplan_planner::planner::{Cache, Plans, Request, Settings, decide};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::pending::FaultEvent;
-use crate::api::{DrainPlan, names};
-use crate::memory::{Memory, Permission};
-use crate::planner::{Cache, Plans, Request, Settings, decide};
 use crate::simulate::server;
 use crate::simulate::state::{Event, WorldState};
 use crate::simulate::trace::TraceEvent;

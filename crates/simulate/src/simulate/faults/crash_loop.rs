@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use crate::cluster::{ContainerTrouble, PodKey, Text};
+use drainplan_model::cluster::{ContainerTrouble, PodKey, Text};
+
 use crate::simulate::components::PodStep;
 use crate::simulate::state::{Event, WorldState};
 

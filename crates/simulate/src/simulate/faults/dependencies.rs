@@ -1,7 +1,8 @@
 //! Pods that are Ready only while another workload answers, such as a log shipper and its store.
 
+use drainplan_model::cluster::{ContainerTrouble, PodKey, PodPhase, Text};
+
 use super::pending::{Dependency, FaultEvent};
-use crate::cluster::{ContainerTrouble, PodKey, PodPhase, Text};
 use crate::simulate::components::PodStep;
 use crate::simulate::setup::Span;
 use crate::simulate::state::{Event, WorldState};

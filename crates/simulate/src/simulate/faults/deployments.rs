@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::cluster::{OwnerRef, Pod, Text, Workload};
+use drainplan_model::cluster::{OwnerRef, Pod, Text, Workload};
+
 use crate::simulate::owners::{remove_pod, wake_owner};
 use crate::simulate::state::WorldState;
 

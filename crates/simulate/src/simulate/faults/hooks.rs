@@ -3,13 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_explain::memory::{CheckAnswer, CheckQuery, JobView, Template};
+use drainplan_model::api::{CheckResult, JobStatus, JobStep, after};
+use drainplan_model::cluster::placement_of;
+use drainplan_planner::planner::{JobAction, JobRequest};
 use jiff::SignedDuration;
 
 use super::pending::Job;
-use crate::api::{CheckResult, JobStatus, JobStep, after};
-use crate::cluster::placement_of;
-use crate::memory::{CheckAnswer, CheckQuery, JobView, Template};
-use crate::planner::{JobAction, JobRequest};
 use crate::simulate::components::WorkStep;
 use crate::simulate::kubelet::work_later;
 use crate::simulate::state::WorldState;

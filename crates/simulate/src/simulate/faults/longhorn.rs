@@ -5,9 +5,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use drainplan_model::cluster::{
+    Amount, BudgetKey, Cluster, Node, OwnerRef, Pod, PodKey, RestartPolicy, Text,
+};
+
 use super::longhorn_volumes::{Longhorn, StorageNode};
 use super::pending::FaultEvent;
-use crate::cluster::{Amount, BudgetKey, Cluster, Node, OwnerRef, Pod, PodKey, RestartPolicy, Text};
 use crate::simulate::components::PodState;
 use crate::simulate::disruption::put_budget;
 use crate::simulate::setup::{BudgetSetup, Template, labels};

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use drainplan_model::cluster::{ContainerTrouble, Pod, Workload, WorkloadKind};
+
 use super::scenario::NewPods;
-use crate::cluster::{ContainerTrouble, Pod, Workload, WorkloadKind};
 use crate::simulate::owners::{remove_pod, wake_owner};
 use crate::simulate::state::WorldState;
 

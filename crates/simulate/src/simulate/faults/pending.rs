@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::DrainPlan;
+use drainplan_model::cluster::{PodKey, Text};
 use jiff::Timestamp;
 
 use super::longhorn_volumes::Longhorn;
 use super::scenario::{CallFault, NewPods, ScenarioStep, Update};
-use crate::api::DrainPlan;
-use crate::cluster::{PodKey, Text};
-use crate::memory::Memory;
 use crate::simulate::call::CallKind;
 use crate::simulate::process::Stream;
 use crate::simulate::setup::{Delay, NodeSetup};

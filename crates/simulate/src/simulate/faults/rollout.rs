@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::cluster::Pod;
+use drainplan_model::cluster::Pod;
+
 use crate::simulate::owners::{remove_pod, wake_owner};
 use crate::simulate::setup::Delay;
 use crate::simulate::state::WorldState;

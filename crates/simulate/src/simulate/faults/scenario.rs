@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use drainplan_model::api::{DrainPlan, OnNodeTimeout};
+use drainplan_model::cluster::{PodKey, Text};
+
 use super::longhorn_volumes::Longhorn;
-use crate::api::{DrainPlan, OnNodeTimeout};
-use crate::cluster::{PodKey, Text};
 use crate::simulate::call::CallKind;
 use crate::simulate::components::NodeStep;
 use crate::simulate::process::Stream;

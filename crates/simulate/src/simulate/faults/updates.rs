@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use drainplan_model::cluster::{ContainerTrouble, Node, Pod, Running};
+
 use super::scenario::Update;
-use crate::cluster::{ContainerTrouble, Node, Pod, Running};
 use crate::simulate::components::{NodeStep, PodStep};
 use crate::simulate::setup::MaintenanceSetup;
 use crate::simulate::state::{Event, WorldState};

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
+use drainplan_model::cluster::Text;
 use jiff::Timestamp;
 
 use super::pending::FaultEvent;
 use super::processes::partition;
-use crate::cluster::Text;
 use crate::simulate::process::{Message, Stream, Watch};
 use crate::simulate::setup::Span;
 use crate::simulate::state::{Event, WorldState};

@@ -5,14 +5,14 @@ mod neighbours;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use drainplan_model::api::{DrainPlan, NodePhase, PlanPhase};
+use drainplan_model::cluster::{BudgetKey, ObjectKind, Pdb, PodKey, Text};
+use drainplan_planner::planner::{Evict, Settings};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
 use super::world::react;
 use super::*;
-use crate::api::{DrainPlan, NodePhase, PlanPhase};
-use crate::cluster::{BudgetKey, ObjectKind, Pdb, PodKey, Text};
-use crate::planner::{Evict, Settings};
 
 const START: Timestamp = Timestamp::constant(1_800_000_000, 0);
 

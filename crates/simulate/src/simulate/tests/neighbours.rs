@@ -1,10 +1,10 @@
 //! The chart's plan beside the imitated Longhorn, and in small clusters.
 
+use drainplan_model::api::{DrainPlanStatus, NodePhase, PlanPhase};
+use drainplan_planner::planner::{Settings, chat_notices};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use crate::api::{DrainPlanStatus, NodePhase, PlanPhase};
-use crate::planner::{Settings, chat_notices};
 use crate::simulate::{
     DrainPolicy, Longhorn, NodeSetup, OwnerKind, PlanEdit, ScenarioStep, Timing, TraceEvent, WorkloadSetup,
     World,

@@ -18,13 +18,13 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use drainplan_model::api::DrainPlanStatus;
+use script::Script;
+use site::{PLAN, Site};
 
 use crate::observer::Observer;
 use crate::promises::Sight;
 use crate::run::later;
 use crate::verdict::Wrong;
-use script::Script;
-use site::{PLAN, Site};
 
 /// How often the loop repeats an eviction, and the workloads are looked at.
 const TICK: Duration = Duration::from_secs(5);

@@ -6,10 +6,11 @@ mod incident;
 
 use std::fmt::Write as _;
 
-use crate::observer::Observer;
-use crate::promises::Sight;
 use day::Day;
 use incident::Incident;
+
+use crate::observer::Observer;
+use crate::promises::Sight;
 
 /// Plays each incident with so many seeds. Returns a table of the outcomes, as an error if one is wrong.
 pub fn run(first: u64, seeds: u64) -> Result<String, String> {

@@ -30,15 +30,11 @@ mod statuses;
 mod surge;
 mod windows;
 
-use drainplan_simulate::simulate::{TraceEvent, World};
-
-use crate::observer::{Observer, describe};
-use crate::promises::{self, Sight};
-use crate::verdict::{Verdict, Violation, Wrong};
 use budgets::Budgets;
 use deadlines::Deadlines;
 use deadlock::Deadlocks;
 use deletions::Deletions;
+use drainplan_simulate::simulate::{TraceEvent, World};
 use evictions::Evictions;
 use gates::Gates;
 use hooks::Hooks;
@@ -55,6 +51,10 @@ use seen::Seen;
 use signals::Signals;
 use statuses::Statuses;
 use surge::Surges;
+
+use crate::observer::{Observer, describe};
+use crate::promises::{self, Sight};
+use crate::verdict::{Verdict, Violation, Wrong};
 
 /// Checks all invariants after every step.
 pub struct Checker {

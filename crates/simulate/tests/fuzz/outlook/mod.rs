@@ -11,11 +11,11 @@ mod judge;
 use std::collections::HashSet;
 
 use drainplan_simulate::simulate::World;
+pub use draw::Scenario;
 use jiff::Timestamp;
+use judge::{Confused, Look, Said, Watch};
 
 use super::run::{START, later};
-pub use draw::Scenario;
-use judge::{Confused, Look, Said, Watch};
 
 /// The results so far.
 #[derive(Default)]

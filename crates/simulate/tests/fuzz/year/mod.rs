@@ -14,13 +14,13 @@ mod windows;
 
 use drainplan_model::api::{NodePhase, PlanPhase, names};
 use drainplan_simulate::simulate::{TraceEvent, World};
+use happenings::{DAY, Happening, Year};
 use jiff::{SignedDuration, Timestamp};
+use judge::{Figures, Judge};
 
 use crate::observer::{Observer, chat, describe};
 use crate::promises::{self, Sight};
 use crate::verdict::{Verdict, Wrong};
-use happenings::{DAY, Happening, Year};
-use judge::{Figures, Judge};
 
 /// For so long the clock runs as usual before it may jump again.
 const AWAKE: SignedDuration = SignedDuration::from_secs(45);

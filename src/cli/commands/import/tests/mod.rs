@@ -1,13 +1,13 @@
 mod in_git;
 
+use drainplan_model::api::{ClusterFlags, DrainPlanSpec};
+use drainplan_planner::planner::Calendar;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use super::flags::Flags;
 use super::{find, for_git, steps, translate};
-use crate::api::{ClusterFlags, DrainPlanSpec};
 use crate::cli::args::import::{GitTool, Kured};
-use crate::planner::Calendar;
 
 fn daemon_set(args: &[&str], changes: &Value) -> Value {
     let mut container = json!({"name": "main", "image": "ghcr.io/kubereboot/kured:1.20.0", "args": args,

@@ -1,8 +1,9 @@
 //! The series of single nodes, and of windows.
 
+use drainplan_model::api::names;
+use drainplan_model::cluster::{Cluster, Labels, Node};
+
 use super::*;
-use crate::api::names;
-use crate::cluster::{Cluster, Labels, Node};
 
 const SINCE: &str = "2027-01-01T00:00:00Z";
 

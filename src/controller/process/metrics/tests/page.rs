@@ -34,14 +34,17 @@ const FREE: [&str; 15] = [
     "severity",
 ];
 
-fn maintained_cluster() -> crate::cluster::Cluster {
+fn maintained_cluster() -> drainplan_model::cluster::Cluster {
     let record = serde_json::json!({"plan": "p", "claim": "", "routine": true, "spec": "", "timeout": "1h", "state": "Ended",
         "orderedAt": "2026-12-05T22:00:00Z", "earlierSuccess": "2026-11-05T22:00:00Z",
         "before": {"kernel": "", "kubelet": ""}, "baseline": {}});
-    let mut node = crate::cluster::Node { name: "a".into(), ..Default::default() };
-    node.annotations.insert(crate::api::names::MAINTENANCE.into(), record.to_string().into());
-    node.labels = crate::cluster::Labels::new([(crate::api::names::REBOOT_REQUIRED.into(), "true".into())]);
-    let mut cluster = crate::cluster::Cluster::default();
+    let mut node = drainplan_model::cluster::Node { name: "a".into(), ..Default::default() };
+    node.annotations.insert(drainplan_model::api::names::MAINTENANCE.into(), record.to_string().into());
+    node.labels = drainplan_model::cluster::Labels::new([(
+        drainplan_model::api::names::REBOOT_REQUIRED.into(),
+        "true".into(),
+    )]);
+    let mut cluster = drainplan_model::cluster::Cluster::default();
     cluster.apply_node(node);
     cluster
 }
@@ -51,10 +54,14 @@ fn registered() -> BTreeMap<String, Described> {
     metrics.set_leader(true);
     let waits = Waits::from([(EXHAUSTED, 1)]);
     let mut plan = running("a", &[("web", "BudgetExhausted", ago(60))]);
-    std::sync::Arc::make_mut(&mut plan).status.as_mut().unwrap().needs = Some(crate::api::Needs::default());
+    std::sync::Arc::make_mut(&mut plan).status.as_mut().unwrap().needs =
+        Some(drainplan_model::api::Needs::default());
     metrics.set_plans(vec![plan, super::of_nodes::rebooting()], &HashMap::from_iter([("uid-a", &waits)]));
     let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
-    metrics.set_held_nodes(vec![(budget.clone(), 1)], [(crate::api::Reason::BudgetNeverAllows, 1)].into());
+    metrics.set_held_nodes(
+        vec![(budget.clone(), 1)],
+        [(drainplan_model::api::Reason::BudgetNeverAllows, 1)].into(),
+    );
     metrics.set_budget_problems(vec![(budget, Finding::NeverAllows)]);
     metrics.set_cordoned(vec![CordonedNode {
         name: "a".into(),

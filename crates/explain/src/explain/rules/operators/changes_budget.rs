@@ -1,8 +1,9 @@
 //! The budget of an operator waits for replacements that can run only on the drained node. Rook then replaces its budget.
 
+use drainplan_model::api::words::capitalized;
+use drainplan_model::api::{Outlook, compose};
+
 use super::remedies::{operator_name, wait_for};
-use crate::api::words::capitalized;
-use crate::api::{Outlook, compose};
 use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 use crate::explain::rules::budget_numbers::name;

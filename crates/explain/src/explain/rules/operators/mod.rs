@@ -4,9 +4,10 @@ mod changes_budget;
 mod moves_pod;
 mod remedies;
 
+pub use remedies::after_timeout;
+
 use super::case::Case;
 use crate::explain::judgement::Explanation;
-pub use remedies::after_timeout;
 
 /// Only an operator can let the pod go.
 pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {

@@ -2,11 +2,12 @@
 //!
 //! Each message begins with the same clause about the budget, here called `blocked`. The rest depends on the operator.
 
+use drainplan_model::api::words::capitalized;
+use drainplan_model::api::{Message, Outlook, PodAction, Remedy, compose};
+use drainplan_model::cluster::{Cluster, OwnerRef, Pdb, Pod, SingleInstance, System};
+
 use super::remedies::{KnownRelease, operator_name, wait_for};
-use crate::api::words::capitalized;
-use crate::api::{Message, Outlook, PodAction, Remedy, compose};
 use crate::budget;
-use crate::cluster::{Cluster, OwnerRef, Pdb, Pod, SingleInstance, System};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::storage::is_local_storage;
 use crate::explain::facts::{refusals, unready};

@@ -1,8 +1,9 @@
 //! What helps while a pod waits for its operator, and after that wait has timed out.
 
-use crate::api::{Command, Remedy};
+use drainplan_model::api::{Command, Remedy};
+use drainplan_model::cluster::{Cluster, OwnerRef, Pod, System};
+
 use crate::budget;
-use crate::cluster::{Cluster, OwnerRef, Pod, System};
 
 /// Returns the remedy while the operator may still react.
 pub fn wait_for(owner: Option<&OwnerRef>, pod: &Pod) -> Remedy {

@@ -3,9 +3,8 @@ mod spellings;
 
 use std::path::Path;
 
-use crate::cluster::{DaemonSet, PodKey, WorkloadKind};
-
 use super::*;
+use crate::cluster::{DaemonSet, PodKey, WorkloadKind};
 
 const DEPLOYMENT: &str = r"
 apiVersion: apps/v1

@@ -1,7 +1,8 @@
 //! Whether the work that `afterDrain.waitFor` names has been done on a node.
 
-use crate::api::{DrainPlanSpec, Message, NodeStage, WaitFor, names};
-use crate::cluster::Node;
+use drainplan_model::api::{DrainPlanSpec, Message, NodeStage, WaitFor, names};
+use drainplan_model::cluster::Node;
+
 use crate::planner::messages;
 use crate::planner::stored::plan_state::NodeState;
 

@@ -1,10 +1,10 @@
 //! A deadline that has passed while no controller was looking says nothing against a healthy machine.
 
+use drainplan_model::api::{DrainPlanSpec, WaitFor};
+use drainplan_model::cluster::Node;
 use jiff::SignedDuration;
 
 use super::awaited_work::AwaitedWork;
-use crate::api::{DrainPlanSpec, WaitFor};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::health::comparison::Health;

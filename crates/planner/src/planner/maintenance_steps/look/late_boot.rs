@@ -1,9 +1,9 @@
 //! A boot can also end a request for a reboot that the plan has given up during a pause. The node is then checked and watched.
 
+use drainplan_model::api::{DrainPlanSpec, JobStep, WaitFor, after, names};
+use drainplan_model::cluster::Node;
 use jiff::SignedDuration;
 
-use crate::api::{DrainPlanSpec, JobStep, WaitFor, after, names};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::maintenance::marks::{is_about_to_reboot, unfinished_by};
 use crate::planner::maintenance::next::Evidence;

@@ -1,9 +1,9 @@
 //! The evidence about a node that has failed: is it healthy, has its work come late, and has a retry taken it?
 
+use drainplan_model::api::{DrainPlan, DrainPlanSpec, NodeReason, WaitFor, after};
+use drainplan_model::cluster::Node;
 use jiff::Timestamp;
 
-use crate::api::{DrainPlan, DrainPlanSpec, NodeReason, WaitFor, after};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::gates::earlier_jobs;
 use crate::planner::health::comparison::{Health, faults, is_healthy};

@@ -3,11 +3,11 @@
 //! For a moment after a reboot the pods still show their old status. So they count only with other containers than before. No clocks
 //! of machines are compared.
 
+use drainplan_model::api::{DrainPlanSpec, Message, after};
+use drainplan_model::cluster::Node;
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{DrainPlanSpec, Message, after};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::health::comparison::{self, Health};
 use crate::planner::health::{admission, daemon_pods, devices, size};

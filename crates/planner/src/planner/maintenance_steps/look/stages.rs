@@ -4,15 +4,15 @@
 //! so nobody is called. When the gate opens, the tools get the label. After the boot the stage is `NotReady`, and then `NodePods`.
 //! A started Job is a request as the label is, and waits for the same obstacles.
 
+use drainplan_model::api::{
+    JobPhase, JobStep, Message, NodeReason, NodeSignal, NodeStage, Problem, Then, WaitFor, WarningReason,
+    after, compose, names,
+};
+use drainplan_model::cluster::{Claim, Node, Pod};
 use jiff::{SignedDuration, Timestamp};
 
 use super::awaited_work::AwaitedWork;
 use super::return_check::{self, NotHealthy};
-use crate::api::{
-    JobPhase, JobStep, Message, NodeReason, NodeSignal, NodeStage, Problem, Then, WaitFor, WarningReason,
-    after, compose, names,
-};
-use crate::cluster::{Claim, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::EvictablePods;
 use crate::planner::draft::hold::{Hold, Moment};

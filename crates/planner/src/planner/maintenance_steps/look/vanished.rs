@@ -5,8 +5,9 @@
 
 use std::sync::Arc;
 
-use crate::api::{DrainPlanSpec, Message, compose};
-use crate::cluster::{Node, Text};
+use drainplan_model::api::{DrainPlanSpec, Message, compose};
+use drainplan_model::cluster::{Node, Text};
+
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::needs::selection::selects;

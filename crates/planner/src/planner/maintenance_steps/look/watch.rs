@@ -3,10 +3,10 @@
 //! Say `timeouts.maintenance` is 20 minutes, and a DaemonSet pod of the node is not Ready from 22:10 to 22:25, and again from 22:40 on.
 //! The node is `Unhealthy` at these times. They add up to the timeout at 22:45, and the node is `Broken`.
 
+use drainplan_model::api::{Message, after};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::Timestamp;
 
-use crate::api::{Message, after};
-use crate::cluster::{Claim, Node};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::health::comparison::Health;
 use crate::planner::health::devices;

@@ -1,10 +1,10 @@
 //! The evidence about a node that a plan waits for. [`super::stages`] says how far its work has come.
 
+use drainplan_model::api::{DrainPlanSpec, Message, NodeReason, NodeStage, Problem, WaitFor, WarningReason};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::Timestamp;
 
 use super::stages::{Progress, Report};
-use crate::api::{DrainPlanSpec, Message, NodeReason, NodeStage, Problem, WaitFor, WarningReason};
-use crate::cluster::{Claim, Node};
 use crate::planner::context::Context;
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::needed_node;

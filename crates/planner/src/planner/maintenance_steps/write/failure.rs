@@ -1,9 +1,9 @@
 //! Adds a failure to a record, and finds out whether it is the second one in a row.
 
+use drainplan_model::api::{WaitFor, WorseNode};
+use drainplan_model::cluster::Node;
 use jiff::Timestamp;
 
-use crate::api::{WaitFor, WorseNode};
-use crate::cluster::Node;
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::maintenance::record::{
     Failure, FailureKind, LastFailure, MAX_CAUSE, NodeRecord, Reach, Versions, Watch, WorkResult, short,

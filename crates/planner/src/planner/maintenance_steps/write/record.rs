@@ -1,9 +1,9 @@
 //! The effects on the record of a node that no plan waits for.
 
+use drainplan_model::api::{DrainPlanSpec, WaitFor, after};
+use drainplan_model::cluster::{Cluster, Node};
 use jiff::SignedDuration;
 
-use crate::api::{DrainPlanSpec, WaitFor, after};
-use crate::cluster::{Cluster, Node};
 use crate::planner::context::Context;
 use crate::planner::health::comparison::staying_pods;
 use crate::planner::maintenance::next::Effect;

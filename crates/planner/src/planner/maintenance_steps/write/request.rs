@@ -1,7 +1,8 @@
 //! The patch of a node that a plan waits for: its claim, its marks, its request and its label.
 
+use drainplan_model::cluster::Claim;
+
 use super::work::Work;
-use crate::cluster::Claim;
 use crate::planner::cordon::claim::{self, Wanted};
 use crate::planner::maintenance::record::NodeRecord;
 use crate::planner::maintenance_steps::begun::has_started_job;

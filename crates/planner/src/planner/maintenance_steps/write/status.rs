@@ -1,8 +1,11 @@
 //! The effects on a node's entry in the status of its plan.
 
+use drainplan_model::api::{
+    DrainPlanSpec, JobPhase, JobStep, Message, NodeReason, NodeStage, Problem, WarningReason,
+};
+use drainplan_model::cluster::Node;
+
 use super::request;
-use crate::api::{DrainPlanSpec, JobPhase, JobStep, Message, NodeReason, NodeStage, Problem, WarningReason};
-use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::gates::needed_node;
 use crate::planner::maintenance::next::Effect;

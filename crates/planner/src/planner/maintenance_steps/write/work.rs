@@ -1,11 +1,11 @@
 //! The record of one piece of work. It begins with the request and ends with the claim, in the same patches.
 
+use drainplan_model::api::{DrainPlanSpec, JobStep, MaintenanceState, NodeReason, WaitFor, syntax};
+use drainplan_model::cluster::{Claim, Node};
 use jiff::SignedDuration;
 
 use super::failure;
 use super::record::{abandon, expect_no_boot, watch_for, withdraw};
-use crate::api::{DrainPlanSpec, JobStep, MaintenanceState, NodeReason, WaitFor, syntax};
-use crate::cluster::{Claim, Node};
 use crate::planner::context::Context;
 use crate::planner::health::comparison::Health;
 use crate::planner::maintenance::next::Effect;

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use drainplan_explain::explain::Need;
+use drainplan_model::api::names;
+use drainplan_model::cluster::{Move, Mover, Text};
+
 use super::room::Room;
 use super::scene::{Report, Scene, Stage, WantedMove};
-use crate::api::names;
-use crate::cluster::{Move, Mover, Text};
-use crate::explain::Need;
 use crate::planner::decision::pod_patch::{MoveStep, PodPatch};
 use crate::planner::messages;
 

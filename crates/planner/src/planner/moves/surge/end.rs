@@ -4,18 +4,18 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::budget;
+use drainplan_explain::explain::{Need, Owners};
+use drainplan_explain::scheduler::may_get_new_node;
+use drainplan_model::api::after;
+use drainplan_model::cluster::{Move, Mover, NODE_POOL, Node, Pod, PodKey, PodPhase, Startup, Text};
 use jiff::{SignedDuration, Timestamp};
 
 use super::scene::{Report, Scene, WantedMove};
 use super::{karpenter, wanted};
-use crate::api::after;
-use crate::budget;
-use crate::cluster::{Move, Mover, NODE_POOL, Node, Pod, PodKey, PodPhase, Startup, Text};
-use crate::explain::{Need, Owners};
 use crate::planner::decision::helper::HelperMode;
 use crate::planner::decision::pod_patch::{MoveEnd, MoveStep, PodPatch};
 use crate::planner::messages;
-use crate::scheduler::may_get_new_node;
 
 /// How long a replacement may crash, find no node, or be refused.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(2);

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::budget::holds_for_karpenter;
+use drainplan_explain::explain::Need;
+use drainplan_model::api::names;
+use drainplan_model::cluster::{Cluster, Machine, NODE_POOL, Node, Pod, Text};
 use jiff::Timestamp;
 
 use super::nodes;
 use super::scene::{LeavingNode, Scene, Stage};
-use crate::api::names;
-use crate::budget::holds_for_karpenter;
-use crate::cluster::{Cluster, Machine, NODE_POOL, Node, Pod, Text};
-use crate::explain::Need;
 use crate::planner::decision::helper::Helper;
 use crate::planner::windows::pool_budget::PoolBudget;
 

@@ -29,23 +29,23 @@ mod wanted;
 use std::cell::OnceCell;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Explainer, Owners};
+use drainplan_explain::memory::Attempts;
+use drainplan_explain::scheduler::may_get_new_node;
+use drainplan_model::api::{Loss, PodPolicy};
+use drainplan_model::cluster::{Node, Pod, PodKey, PodPhase, Text};
 use jiff::Timestamp;
+pub use karpenter::{KarpenterHold, holds as karpenter_holds};
+use room::Room;
+use scene::{LeavingNode, Report, Scene, Stage};
 
 use super::deadline;
-use crate::api::{Loss, PodPolicy};
-use crate::cluster::{Node, Pod, PodKey, PodPhase, Text};
-use crate::explain::{Explainer, Owners};
-use crate::memory::Attempts;
 use crate::planner::context::Context;
 use crate::planner::decision::helper::{Focus, HelpedWorkload, Helper, HelperMode};
 use crate::planner::decision::pod_deletion::PodDeletion;
 use crate::planner::decision::pod_patch::{MoveEnd, PodPatch};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::scheduler::may_get_new_node;
-pub use karpenter::{KarpenterHold, holds as karpenter_holds};
-use room::Room;
-use scene::{LeavingNode, Report, Scene, Stage};
 
 /// What to do now.
 #[derive(Debug, Default)]

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{awaits_eviction, has_only_held_pods, is_drained};
+use drainplan_model::cluster::{Claim, Cloud, Cluster, Node, Pod, REMOVAL_TAINTS, Text};
 use jiff::SignedDuration;
 
 use super::scene::{LeavingNode, Scene, Stage};
-use crate::cluster::{Claim, Cloud, Cluster, Node, Pod, REMOVAL_TAINTS, Text};
-use crate::explain::{awaits_eviction, has_only_held_pods, is_drained};
 use crate::planner::decision::helper::{Helper, Namespaces};
 
 /// How long a drain may take if nothing else is known.

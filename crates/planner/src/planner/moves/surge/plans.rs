@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Owners, Treatment};
+use drainplan_model::api::Reason;
+use drainplan_model::cluster::{Claim, Pod, Text};
+
 use super::scene::{LeavingNode, Stage};
-use crate::api::Reason;
-use crate::cluster::{Claim, Pod, Text};
-use crate::explain::{Owners, Treatment};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::draft::plan::PlanDraft;

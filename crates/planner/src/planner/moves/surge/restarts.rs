@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_explain::budget;
+use drainplan_explain::explain::Quorum;
+use drainplan_model::api::words::list;
+use drainplan_model::api::{EventReason, NodeFate, after};
+use drainplan_model::cluster::{BudgetKey, Claim, Pod};
 use jiff::{SignedDuration, Timestamp};
 
 use super::room::Room;
 use super::scene::{Report, Scene, WantedRestart};
-use crate::api::words::list;
-use crate::api::{EventReason, NodeFate, after};
-use crate::budget;
-use crate::cluster::{BudgetKey, Claim, Pod};
-use crate::explain::Quorum;
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::decision::helper::HelperMode;
 use crate::planner::decision::pod_deletion::PodDeletion;

@@ -4,10 +4,11 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Explainer, awaits_eviction};
+use drainplan_explain::scheduler::ExtraRoom;
+use drainplan_model::cluster::{Cluster, Node, Pod, Text};
+
 use super::scene::{LeavingNode, Stage, Wanted};
-use crate::cluster::{Cluster, Node, Pod, Text};
-use crate::explain::{Explainer, awaits_eviction};
-use crate::scheduler::ExtraRoom;
 
 /// That room. Few decisions need it, so it is searched only then.
 pub struct Room<'r, 'a> {

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Clock, Explainer, Need, Owners, policy_of_helper};
+use drainplan_explain::memory::{Attempts, Place};
+use drainplan_model::api::{EventReason, PodPolicy};
+use drainplan_model::cluster::{Claim, Cluster, Node, Pod, Text};
 use jiff::SignedDuration;
 
-use crate::api::{EventReason, PodPolicy};
-use crate::cluster::{Claim, Cluster, Node, Pod, Text};
-use crate::explain::{Clock, Explainer, Need, Owners, policy_of_helper};
-use crate::memory::{Attempts, Place};
 use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::decision::helper::{Focus, HelpedWorkload, Helper, Namespaces};
 use crate::planner::decision::pod_patch::{MoveEnd, MoveStep, PodPatch};

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use drainplan_explain::explain::{Need, Owners, PodLoss, Restart, Treatment};
+use drainplan_model::api::{Loss, PodPolicy, after};
+use drainplan_model::cluster::{BudgetKey, Claim, Move, Mover, Node, Pod, Startup, Text};
 use jiff::SignedDuration;
 
 use super::scene::{LeavingNode, Report, Scene, Stage, Wanted, WantedMove, WantedRestart};
-use crate::api::{Loss, PodPolicy, after};
-use crate::cluster::{BudgetKey, Claim, Move, Mover, Node, Pod, Startup, Text};
-use crate::explain::{Need, Owners, PodLoss, Restart, Treatment};
 use crate::planner::decision::helper::HelpedRestart;
 use crate::planner::decision::pod_patch::MoveEnd;
 use crate::planner::messages;

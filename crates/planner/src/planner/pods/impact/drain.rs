@@ -4,17 +4,18 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::api::{DrainPlanSpec, Loss, NodeSignal, Outlook, PodPolicy, Reason};
-use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy, System};
-use crate::explain::{
+use drainplan_explain::explain::{
     Explainer, PodLoss, Treatment, completion_limit, expects_operator, losses, restart_cost,
 };
+use drainplan_explain::scheduler::{
+    Reach, gets_new_node, is_tied_to, may_get_new_node, preempted_among, without_node_among,
+};
+use drainplan_model::api::{DrainPlanSpec, Loss, NodeSignal, Outlook, PodPolicy, Reason};
+use drainplan_model::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy, System};
+
 use crate::planner::decision::input::Settings;
 use crate::planner::pods::moving_pods::nodes_afterwards;
 use crate::planner::pods::stranded::MAX_NODES;
-use crate::scheduler::{
-    Reach, gets_new_node, is_tied_to, may_get_new_node, preempted_among, without_node_among,
-};
 
 /// The drain of one node.
 pub struct Drain<'a, 'e> {

@@ -1,10 +1,11 @@
 //! How a pod leaves its node, if nothing holds it there.
 
+use drainplan_explain::explain::restart_cost;
+use drainplan_model::api::{DrainPlanSpec, Reason};
+use drainplan_model::cluster::{Node, Pod, RestartPolicy};
+
 use super::drain::Drain;
 use super::outage;
-use crate::api::{DrainPlanSpec, Reason};
-use crate::cluster::{Node, Pod, RestartPolicy};
-use crate::explain::restart_cost;
 use crate::planner::context::Context;
 use crate::planner::messages::fates::Fate;
 use crate::planner::needs::selection::matcher;

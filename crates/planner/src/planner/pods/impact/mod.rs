@@ -4,15 +4,15 @@ mod drain;
 mod fates;
 mod outage;
 
+use drainplan_explain::explain::{Clock, Explainer, PodLoss};
+use drainplan_explain::memory::Memory;
+use drainplan_model::api::{DrainPlanSpec, Problem, WaitFor};
+use drainplan_model::cluster::{Cluster, Node, Pod, RestartPolicy, System, Text};
 use jiff::Timestamp;
 
 use self::drain::Drain;
 pub use self::drain::{has_own_work, is_hook_of_chart};
 pub use self::fates::fate;
-use crate::api::{DrainPlanSpec, Problem, WaitFor};
-use crate::cluster::{Cluster, Node, Pod, RestartPolicy, System, Text};
-use crate::explain::{Clock, Explainer, PodLoss};
-use crate::memory::Memory;
 use crate::planner::decision::input::Settings;
 use crate::planner::draft::impact::Impact;
 use crate::planner::messages::impact::drain_lacks_room;

@@ -5,14 +5,15 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_explain::budget;
+use drainplan_explain::explain::runs_only_once;
+use drainplan_explain::scheduler::is_tied_to;
+use drainplan_model::api::{Loss, PlanDuration};
+use drainplan_model::cluster::{Pod, SingleInstance, Startup};
+
 use super::drain::Drain;
-use crate::api::{Loss, PlanDuration};
-use crate::budget;
-use crate::cluster::{Pod, SingleInstance, Startup};
-use crate::explain::runs_only_once;
 use crate::planner::messages::impact::Outage;
 use crate::planner::pods::stranded::MAX_NODES;
-use crate::scheduler::is_tied_to;
 
 /// Replicas on more nodes are not expected to gather.
 const MAX_GATHERING: usize = 8;

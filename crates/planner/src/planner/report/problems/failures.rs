@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::{
+use drainplan_model::api::{
     DrainPlan, DrainPlanStatus, Message, NeedState, NodePhase, NodeReason, NodeStatus, OnNodeTimeout,
     Outlook, PlanPhase, Problem, ProblemReason, Reason, RemedyKind, StallReason, StopEnd, StoppingNode,
     WaitingPod,
 };
-use crate::cluster::Node;
+use drainplan_model::cluster::Node;
+
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stop;
 use crate::planner::draft::plan::PlanDraft;

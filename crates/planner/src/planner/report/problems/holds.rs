@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::{
+use drainplan_model::api::{
     DrainPlanStatus, NodePhase, NodeReason, NodeStage, NodeStatus, Problem, ProblemSeverity, StallReason,
     compose,
 };
-use crate::cluster::Text;
+use drainplan_model::cluster::Text;
+
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::hold::{Hold, Scope};
 use crate::planner::draft::plan::PlanDraft;

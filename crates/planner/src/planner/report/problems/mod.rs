@@ -7,12 +7,13 @@ mod pods;
 
 use std::collections::BTreeSet;
 
-use crate::api::words::number;
-use crate::api::{
+use drainplan_model::api::words::number;
+use drainplan_model::api::{
     DrainPlan, DrainPlanStatus, NeedState, NodeNeed, NodeReason, PlanWarning, Problem, ProblemReason,
     ProblemSeverity, Problems, StallReason, WarningReason, compose, condition,
 };
-use crate::cluster::Text;
+use drainplan_model::cluster::Text;
+
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::plan::PlanDraft;

@@ -2,11 +2,11 @@
 
 use std::cmp::Reverse;
 
+use drainplan_explain::explain::Wait;
+use drainplan_model::api::{Loss, NodePhase, Outlook, Problem, ProblemSeverity, Problems, Reason, compose};
+use drainplan_model::cluster::{Cluster, Pod, Text};
 use foldhash::HashMap;
 
-use crate::api::{Loss, NodePhase, Outlook, Problem, ProblemSeverity, Problems, Reason, compose};
-use crate::cluster::{Cluster, Pod, Text};
-use crate::explain::Wait;
 use crate::planner::context::Context;
 use crate::planner::draft::hold::Scope;
 use crate::planner::draft::plan::PlanDraft;

@@ -8,9 +8,8 @@ mod schedule;
 #[cfg(test)]
 mod tests;
 
+use drainplan_model::api::{DrainPlanSpec, after};
 use jiff::{SignedDuration, Timestamp};
-
-use crate::api::{DrainPlanSpec, after};
 pub use schedule::Schedule;
 
 /// How many windows that touch each other are joined. A weekend of windows of one minute has 2,880.

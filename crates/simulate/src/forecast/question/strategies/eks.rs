@@ -1,7 +1,8 @@
 //! How EKS updates and deletes a managed node group.
 
+use drainplan_model::api::IntOrPercent;
+
 use super::settings::{Change, Keys, PoolSettings, unknown};
-use crate::api::IntOrPercent;
 use crate::forecast::question::providers::Provider;
 use crate::forecast::question::strategy::{AtLimit, NewNodes, Strategy, Successor};
 

@@ -1,8 +1,9 @@
 //! How GKE upgrades and deletes a node pool.
 
+use drainplan_model::api::IntOrPercent;
+use drainplan_model::cluster::Node;
+
 use super::settings::{Change, Keys, PoolSettings, unknown};
-use crate::api::IntOrPercent;
-use crate::cluster::Node;
 use crate::forecast::question::providers::Provider;
 use crate::forecast::question::strategy::{AtLimit, NewNodes, NoDrain, Strategy, Successor};
 

@@ -18,12 +18,13 @@ mod terraform;
 #[cfg(test)]
 mod tests;
 
-use super::providers::Provider;
-use super::strategy::Strategy;
-use crate::cluster::Node;
+use drainplan_model::cluster::Node;
 pub use error::PoolFileError;
 pub use files::read_pools;
 pub use settings::{LONGEST, Planned, PoolSettings, SHRINKS};
+
+use super::providers::Provider;
+use super::strategy::Strategy;
 
 /// A strategy that the command line chooses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

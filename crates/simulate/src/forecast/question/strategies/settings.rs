@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use drainplan_model::api::IntOrPercent;
 use jiff::SignedDuration;
 use serde_json::Value;
 
-use crate::api::IntOrPercent;
 use crate::forecast::question::providers::Provider;
 use crate::forecast::question::strategy::Strategy;
 

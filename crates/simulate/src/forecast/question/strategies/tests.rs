@@ -1,9 +1,9 @@
 //! What the files of each tool say about a pool.
 
+use drainplan_model::api::IntOrPercent;
 use serde_json::{Value, json};
 
 use super::*;
-use crate::api::IntOrPercent;
 use crate::forecast::question::strategy::AtLimit;
 
 fn read(text: &str) -> Result<Vec<PoolSettings>, PoolFileError> {

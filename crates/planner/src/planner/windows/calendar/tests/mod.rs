@@ -3,9 +3,9 @@
 mod instants;
 mod random;
 
+use drainplan_model::api::{DrainPlan, DrainPlanSpec};
 use jiff::Timestamp;
 
-use crate::api::{DrainPlan, DrainPlanSpec};
 use crate::planner::windows::calendar::{Calendar, Open};
 
 /// Windows as `schedule | duration | zone`, exclusions as `start/end`.
