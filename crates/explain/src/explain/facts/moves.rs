@@ -91,11 +91,13 @@ impl<'a> Owners<'a> {
     #[must_use]
     pub fn full_quota(cluster: &Cluster, pod: &Pod, clock: &Clock) -> Option<FullQuota> {
         let quotas = &cluster.intermediaries().admission.quotas;
-        let mut full = quotas.iter().filter(|quota| quota.exceeded_by_twin(pod, &[]).is_some()).peekable();
-        full.peek()?;
+        let full = Vec::from_iter(quotas.iter().filter(|quota| quota.exceeded_by_twin(pod, &[]).is_some()));
+        if full.is_empty() {
+            return None;
+        }
         let pods = cluster.pods_in(&pod.namespace).map(AsRef::as_ref);
         let replaced: Vec<&Pod> = pods.filter(|other| Self::counts_twice(cluster, other, clock)).collect();
-        full.find_map(|quota| {
+        full.into_iter().find_map(|quota| {
             let entry = quota.exceeded_by_twin(pod, &replaced)?;
             Some(FullQuota {
                 name: quota.name.clone(),

@@ -222,7 +222,9 @@ pub fn blocks_at_minimum(cluster: &Cluster, details: &BudgetDetails<'_>) -> Opti
         let budget = details.budget;
         let autoscalers: Vec<&Autoscaler> =
             details.owners.iter().filter_map(|owner| cluster.autoscaler_over(owner.pods.first()?)).collect();
-        autoscalers.first()?;
+        if autoscalers.is_empty() {
+            return None;
+        }
         let trial = Trial::new(cluster, details);
         let fewest = trial.numbers(Replicas::Fewest)?;
         if fewest.allows_without(0) || !trial.numbers(Replicas::Present)?.allows_without(0) {

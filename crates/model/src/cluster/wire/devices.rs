@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash as _, Hasher as _};
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use serde_json::Value;
 
 use crate::cluster::devices::Devices;
@@ -69,18 +69,23 @@ impl DeviceObjects {
     pub fn count(&mut self) -> Devices {
         self.find_common_kinds();
         let mut devices = self.countable();
-        let mut held: HashMap<Text, Option<Vec<&Text>>> = HashMap::default();
+        let mut held: HashMap<&Text, Vec<&Text>> = HashMap::default();
+        let mut uncountable_pods: HashSet<&Text> = HashSet::default();
         for claim in self.claims.values() {
-            let kinds =
-                claim.devices.iter().map(|(pool, name)| devices.get(&(pool, name)).map(|(_, kind)| *kind));
-            let kinds: Option<Vec<&Text>> = if claim.is_plain { kinds.collect() } else { None };
+            let kind_of = |(pool, name): &(Pool, Text)| devices.get(&(pool, name)).map(|(_, kind)| *kind);
+            let kinds: Vec<&Text> = claim.devices.iter().filter_map(kind_of).collect();
+            if !claim.is_plain || kinds.len() < claim.devices.len() {
+                uncountable_pods.extend(&claim.pods);
+            }
             for pod in &claim.pods {
-                let of_pod = held.entry(pod.clone()).or_insert(Some(Vec::new()));
-                *of_pod = of_pod.take().zip(kinds.clone()).map(|(earlier, more)| [earlier, more].concat());
+                held.entry(pod).or_default().extend(&kinds);
             }
         }
+        for pod in &uncountable_pods {
+            held.insert(pod, Vec::new());
+        }
         for claim in self.claims.values() {
-            if !claim.pods.iter().any(|pod| held.get(pod).is_some_and(Option::is_some)) {
+            if claim.pods.iter().all(|pod| uncountable_pods.contains(pod)) {
                 for (pool, name) in &claim.devices {
                     devices.remove(&(pool, name));
                 }
@@ -94,7 +99,7 @@ impl DeviceObjects {
             published: Some(self.published()),
             is_outdated: false,
             of_nodes: offered.into_iter().map(|(node, kinds)| (node.clone(), amounts(kinds))).collect(),
-            of_pods: held.into_iter().map(|(pod, kinds)| (pod, amounts(kinds.unwrap_or_default()))).collect(),
+            of_pods: held.into_iter().map(|(pod, kinds)| (pod.clone(), amounts(kinds))).collect(),
         }
     }
 

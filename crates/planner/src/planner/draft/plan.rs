@@ -175,7 +175,9 @@ impl<'a> PlanDraft<'a> {
     /// Returns why the next node does not start, and its name if the hold is its own. If no node is next, that is the hold with the best
     /// prospect.
     pub fn next_hold(&self) -> Option<(Option<&Text>, &Hold)> {
-        self.pending_nodes().next()?;
+        if self.pending_count() == 0 {
+            return None;
+        }
         let best = || self.waiting.holds.iter().min_by_key(|(_, hold)| hold.ends).map(|(name, _)| name);
         match self
             .waiting

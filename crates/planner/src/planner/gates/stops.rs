@@ -278,11 +278,12 @@ pub fn prevents_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message>
 
 /// Says why a run ends although nodes are left, if it does.
 pub fn ends_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
-    draft.findings.stops.first()?;
+    if draft.findings.stops.is_empty() {
+        return None;
+    }
     let draining = draft.state.nodes.iter().filter(|(_, state)| state.phase == NodePhase::Draining);
     let mut left = draft.pending_nodes().chain(draining.map(|(name, _)| name)).peekable();
-    left.peek()?;
-    stops_all(draft, ctx, left)
+    if left.peek().is_some() { stops_all(draft, ctx, left) } else { None }
 }
 
 /// Returns the stop for the second worse node in a row that was deleted, unless the plan has it.

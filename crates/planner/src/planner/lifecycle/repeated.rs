@@ -22,8 +22,10 @@ pub fn record(spec: &DrainPlanSpec, node: &str, now: Timestamp, state: &mut Plan
     let at = as_stored(now);
     state.maintained.retain(|known| is_recent(&known.at));
     if let Some(known) = state.maintained.iter_mut().find(|known| known.name == node) {
-        let first = known.before.replace(std::mem::replace(&mut known.at, at));
-        if first.as_ref().is_some_and(is_recent) {
+        let is_third = known.before.as_ref().is_some_and(is_recent);
+        known.before = Some(known.at.clone());
+        known.at = at;
+        if is_third {
             let text = messages::maintained_again(node, spec.target_version().is_some());
             state.warn_of([Problem::warning(WarningReason::MaintainedAgain, text).on([node])]);
         }

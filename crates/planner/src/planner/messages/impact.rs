@@ -89,7 +89,9 @@ pub fn work_cut_off(workloads: &[String]) -> Message {
 
 /// All replicas of these workloads are on one node, if there are any.
 pub fn replicas_share_node(workloads: &[String], restart: Option<Command>) -> Option<Message> {
-    workloads.first()?;
+    if workloads.is_empty() {
+        return None;
+    }
     let text = Message::from(format!("all replicas of {} now share one node", list(workloads)));
     Some(text.with(match restart {
         Some(restart) => Remedy::run("give them topologySpreadConstraints, or spread them once", restart),

@@ -34,7 +34,9 @@ pub fn would_stay(namespace: &str, workload: &str, wait: &Wait) -> Problem {
 
 /// Offers the one change of the plan that frees several workloads. A single PDB is corrected by one command.
 pub fn moves_would_help(workloads: &[&String]) -> Option<Problem> {
-    workloads.get(1)?;
+    if workloads.len() < 2 {
+        return None;
+    }
     let message = compose!(
         "{} could leave without a change of a PDB, if the replacements started first",
         list(workloads)

@@ -149,7 +149,9 @@ pub fn failed_after_return(cause: &str) -> Message {
 
 /// A plan goes on although nodes have failed.
 pub fn failures_passed_over(nodes: &[&Text], is_newer: bool) -> Option<String> {
-    nodes.first()?;
+    if nodes.is_empty() {
+        return None;
+    }
     let why = if is_newer {
         "this plan was created afterwards, and it might break more nodes"
     } else {

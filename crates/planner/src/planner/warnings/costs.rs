@@ -24,7 +24,9 @@ pub fn cut_off_work(state: &PlanState, ctx: &Context<'_>) -> Option<Problem> {
             );
         }
     }
-    evicted.first()?;
+    if evicted.is_empty() {
+        return None;
+    }
     let known =
         state.warnings.iter().filter(|it| it.has(ProblemReason::WorkCutOff)).flat_map(|it| &it.objects);
     let all = Vec::from_iter(known.cloned().chain(evicted).collect::<BTreeSet<_>>());

@@ -119,7 +119,9 @@ impl Upgrade<'_, '_> {
                     self.waiting.push_front(node);
                     break;
                 }
-                if self.slots.iter().filter(|slot| slot.surge_joins.is_none()).count() >= in_place {
+                if self.slots.iter().filter(|slot| slot.surge_joins.is_none()).count()
+                    >= in_place.of(self.cloud.run.trial.at_once)
+                {
                     let joins = self.cloud.order_replacement(&node);
                     (begins, surge_joins) = (if is_awaited { joins } else { begins }, Some(joins));
                 }

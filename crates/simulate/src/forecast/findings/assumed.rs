@@ -74,12 +74,13 @@ fn steps(pool: &Pool<'_>) -> String {
             "{name} adds no node first, and cordons all old nodes. It drains {at_once} in a random order, and replaces each before \
              it takes the next. A new node is like the newest one, and joins after {join}."
         ),
-        NewNodes::BeforeEach { in_place, .. } if in_place >= pool.at_once => {
+        NewNodes::BeforeEach { in_place, .. } if in_place.of(pool.at_once) == pool.at_once => {
             format!(
                 "{name} cordons and drains {at_once}, zone by zone, and adds none. A recreated node joins after {join}."
             )
         }
         NewNodes::BeforeEach { in_place, is_awaited } => {
+            let in_place = in_place.of(pool.at_once);
             let each = if in_place == 0 { "each".to_owned() } else { format!("all but {in_place} of them") };
             let then = if is_awaited { "then" } else { "meanwhile" };
             format!(

@@ -10,7 +10,7 @@ pub enum NewNodes {
     /// None comes first. All old nodes are cordoned, and each deleted one is replaced before the next drain.
     AfterEach,
     /// One zone follows the other. So many old nodes at a time return with a new image, and each other one gets a new node first.
-    BeforeEach { in_place: usize, is_awaited: bool },
+    BeforeEach { in_place: InPlace, is_awaited: bool },
     /// Some come first. Each drained node returns with a new image, and the additional nodes are drained last.
     Temporary,
     /// None comes first. Each node returns with a new image.
@@ -74,6 +74,23 @@ pub struct Strategy {
     pub source: &'static str,
 }
 
+/// How many of the nodes in progress get no new node first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum InPlace {
+    All,
+    AtMost(usize),
+}
+
+impl InPlace {
+    /// Returns how many of so many nodes that is.
+    pub fn of(self, nodes: usize) -> usize {
+        match self {
+            Self::All => nodes,
+            Self::AtMost(most) => most.min(nodes),
+        }
+    }
+}
+
 impl Strategy {
     /// Returns the values that most strategies share: one node at a time, and no pause.
     pub(crate) fn new(name: &'static str, new_nodes: NewNodes, source: &'static str) -> Self {
@@ -115,7 +132,7 @@ impl Strategy {
         match self.new_nodes {
             NewNodes::InEachZone | NewNodes::Temporary | NewNodes::WhenNeeded => true,
             NewNodes::AfterEach | NewNodes::Never => false,
-            NewNodes::BeforeEach { in_place, .. } => in_place < usize::MAX,
+            NewNodes::BeforeEach { in_place, .. } => in_place != InPlace::All,
             NewNodes::Pool { successor, .. } => successor == Successor::Before,
         }
     }

@@ -5,7 +5,7 @@ use drainplan_model::cluster::Node;
 
 use super::settings::{Change, Keys, PoolSettings, unknown};
 use crate::forecast::question::providers::Provider;
-use crate::forecast::question::strategy::{AtLimit, NewNodes, NoDrain, Strategy, Successor};
+use crate::forecast::question::strategy::{AtLimit, InPlace, NewNodes, NoDrain, Strategy, Successor};
 
 const UPGRADE: &str = "https://cloud.google.com/kubernetes-engine/docs/concepts/node-pool-upgrade-strategies";
 const DELETION: &str =
@@ -53,7 +53,7 @@ pub const HARMLESS_IN_CLUSTER: &[&str] = &[
 ];
 
 pub fn surge(max_surge: u16, max_unavailable: u16) -> Strategy {
-    let in_place = if max_surge == 0 { usize::MAX } else { max_unavailable.into() };
+    let in_place = if max_surge == 0 { InPlace::All } else { InPlace::AtMost(max_unavailable.into()) };
     Strategy {
         at_once: IntOrPercent::Int(i32::from(max_surge) + i32::from(max_unavailable)),
         most_at_once: 100,
