@@ -11,6 +11,9 @@ use serde_json::{Map, Value, json};
 const LIMITS: [&str; 7] =
     ["minimum", "maximum", "minLength", "maxLength", "maxItems", "maxProperties", "pattern"];
 
+/// The fields and values that only a stored plan may keep.
+const OLD_NAMES: [&str; 3] = ["handOff", "Return", "Keep"];
+
 fn path(file: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(file)
 }
@@ -26,12 +29,14 @@ fn for_helm(crd: &Value) -> Value {
     let types = crd.get("type").map_or(json!(["integer", "string", "null"]), |only| json!([only, "null"]));
     schema.insert("type".into(), types);
     if let Some(values) = crd["enum"].as_array() {
-        schema.insert("enum".into(), values.iter().cloned().chain([Value::Null]).collect());
+        let present = values.iter().filter(|value| !OLD_NAMES.iter().any(|old| *value == old));
+        schema.insert("enum".into(), present.cloned().chain([Value::Null]).collect());
     }
     if let Some(fields) = crd["properties"].as_object() {
+        let present = fields.iter().filter(|(name, _)| !OLD_NAMES.contains(&name.as_str()));
         schema.insert(
             "properties".into(),
-            fields.iter().map(|(name, field)| (name.clone(), for_helm(field))).collect(),
+            present.map(|(name, field)| (name.clone(), for_helm(field))).collect(),
         );
         schema.insert("additionalProperties".into(), json!(false));
     }

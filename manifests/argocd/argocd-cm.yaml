@@ -2,7 +2,7 @@
 #   kubectl -n argocd patch configmap argocd-cm --patch-file manifests/argocd/argocd-cm.yaml
 # Healthy: the plan has completed, or no node needs a standing plan. Degraded: somebody has to change something. Suspended: the plan
 # waits for a window, a standing plan may not take its nodes yet, or spec.suspend is true.
-# The actions stop and resume set spec.suspend, as `kubectl drainplan suspend` and `resume` do.
+# The actions suspend and resume set spec.suspend, as `kubectl drainplan suspend` and `resume` do.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -42,13 +42,13 @@ data:
   resource.customizations.actions.drainplan.dev_DrainPlan: |
     discovery.lua: |
       local ended = obj.status ~= nil and obj.status.finishedAt ~= nil
-      local stopped = obj.spec.suspend == true
+      local suspended = obj.spec.suspend == true
       return {
-        stop = {disabled = ended or stopped, iconClass = "fa fa-fw fa-pause"},
-        resume = {disabled = ended or not stopped, iconClass = "fa fa-fw fa-play"},
+        suspend = {disabled = ended or suspended, iconClass = "fa fa-fw fa-pause"},
+        resume = {disabled = ended or not suspended, iconClass = "fa fa-fw fa-play"},
       }
     definitions:
-    - name: stop
+    - name: suspend
       action.lua: |
         obj.spec.suspend = true
         return obj
