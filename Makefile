@@ -244,7 +244,7 @@ testbed: # Downloads or builds the control plane, once. [TESTBED_K8S=1.33 TESTBE
 testbed-newest: # Gets the newest Kubernetes, even if it must be compiled. TESTBED_K8S and TESTBED_BIN take precedence.
 	@$(STAGE) "control plane" env TESTBED_K8S=$(or $(TESTBED_K8S),newest) e2e/testbed build
 
-prometheus: # Gets Prometheus for case 363, once, unless it is installed: from conda-forge, or built by Go.
+prometheus: # Gets Prometheus for the case an_alert_holds_a_plan_back, once, unless it is installed: from conda-forge, or built by Go.
 	@$(STAGE) "Prometheus" e2e/testbed prometheus
 
 testbed-check: testbed # Tests the testbed itself.
@@ -254,11 +254,18 @@ download-check: # Tests how the testbed downloads and builds its binaries.
 	@$(STAGE) "downloads of the testbed" e2e/testbed.d/check-build
 
 # The cases cover each API that differs between versions: evictions, taints, leases, schema rules, webhooks and admission policies.
+CONFORMANCE := \
+	drains_three_nodes_within_the_budget leaves_node_alone_when_budget_never_allows continues_after_a_crash schema_refuses_wrong_plans \
+	unready_pods_block_a_budget always_allow_evicts_unready_pods two_budgets_on_a_pod_block_it \
+	job_under_max_unavailable_fails_the_budget touches_no_node_without_permission_to_evict reports_a_stale_budget \
+	reads_pods_alike_from_protobuf_and_json pending_taint_moves_every_pod_once detects_a_reboot_from_before_its_start \
+	waits_for_detached_volumes explains_denied_evictions killed_drain_leaves_only_its_cordon moves_singletons_without_downtime \
+	deletes_pods_at_the_deadline_where_allowed
 conformance: export TESTBED_K8S = $(K8S)
 conformance: testbed # Tests with another version of Kubernetes: parity and 18 end-to-end cases. [K8S=1.33]
 	@$(if $(K8S),,echo "make conformance needs a version, such as K8S=1.33" >&2; exit 2)
 	@$(STAGE) "Kubernetes $(K8S): parity" env N=60 SEED=1 $(E2E) parity
-	@$(STAGE) "Kubernetes $(K8S): cases" $(E2E) 1 3 5 6 8 9 10 11 23 28 29 60 91 97 134 181 230 240
+	@$(STAGE) "Kubernetes $(K8S): cases" $(E2E) $(CONFORMANCE)
 
 .PHONY: first-tier second-tier clusters tutorial-check e2e e2e-slow storm situations durations
 first-tier: testbed # Runs the tests on control planes that e2e/first-tier.yaml lists. [PLANES=5]
@@ -267,7 +274,7 @@ first-tier: testbed # Runs the tests on control planes that e2e/first-tier.yaml 
 second-tier: testbed-newest prometheus build # Runs the other tests on control planes, except the slow ones. [PLANES=5]
 	@$(STAGE) "second tier on control planes" $(E2E) second-tier $(ON_PLANES)
 
-clusters: $(if $(filter 394 parity cases second-tier --slow,$(or $(ONLY),cases)),testbed-newest,testbed) $(if $(ONLY),,prometheus) build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="3 C01" PLANES=5]
+clusters: $(if $(filter 394 two_plans_take_turns_with_devices parity cases second-tier --slow,$(or $(ONLY),cases)),testbed-newest,testbed) $(if $(ONLY),,prometheus) build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="never_allows C01" PLANES=5]
 	@$(STAGE) "tests on control planes" $(E2E) $(ONLY) $(ON_PLANES)
 
 tutorial-check: testbed build # Runs the commands of docs/start/tutorial.md, and compares their output with the page.

@@ -1,95 +1,95 @@
 # The tests on control planes that `make test` runs: one for each capability. `make test-extended` runs all others.
-# A number is that of a case in cases/README.md. Add a line only for a new capability, and choose its shortest case.
+# The names are those of cases/README.md. Add a line only for a new capability, and choose its shortest case.
 
 # Drains
-drain within a budget: 1
-budget that never allows an eviction: 3
-budget with unready pods: 8
-pods without a controller, and local data: 13
-data in hostPath volumes: 540
-finalizers: 14
-deleted plan: 17
-manual uncordon: 18
-suspension: 22
-rules for pods: 66
-pods of Jobs: 130
-dead node: 84
-budget that has lost an owner: 110
-denial by admission: 134
-operators that move their pods: 150
-operators that replace their budgets: 450
-replacement that starts first: 230
-help for the drains of others: 560
-restarts: 243
-deletion at the deadline: 240
-pods that tolerate the cordon: 245
-labels of tenants: 254
-Events for tenants: 581
-room for replacements: 340
+drain within a budget: drains_three_nodes_within_the_budget
+budget that never allows an eviction: leaves_node_alone_when_budget_never_allows
+budget with unready pods: unready_pods_block_a_budget
+pods without a controller, and local data: bare_pods_and_local_data_need_permission
+data in hostPath volumes: keeps_pods_with_their_host_data
+finalizers: finalizer_blocks_a_node_until_its_deadline
+deleted plan: uncordons_nodes_of_a_deleted_plan
+manual uncordon: manual_uncordon_cancels_a_node
+suspension: evicts_nothing_while_suspended
+rules for pods: evicts_pods_of_lower_order_first
+pods of Jobs: explains_pods_that_may_finish
+dead node: waits_for_pod_gc_on_a_dead_node
+budget that has lost an owner: does_not_trust_a_shrunk_budget
+denial by admission: explains_denied_evictions
+operators that move their pods: database_operator_switches_the_primary
+operators that replace their budgets: storage_operator_replaces_its_budget
+replacement that starts first: moves_singletons_without_downtime
+help for the drains of others: lets_kubectl_drain_pass_each_kind_of_budget
+restarts: restarts_the_members_of_a_stateful_set_one_at_a_time
+deletion at the deadline: deletes_pods_at_the_deadline_where_allowed
+pods that tolerate the cordon: hands_over_only_without_the_pod_that_tolerates_the_cordon
+labels of tenants: labels_of_a_tenant_veto_no_drain
+Events for tenants: tenants_read_what_a_run_does_to_their_pods
+room for replacements: leaves_a_node_alone_whose_pods_fit_no_other
 
 # Order and time
-pending taint: 60
-zones: 62
-deadlocks: 65
-waiting for replacements: 112
-what the next node waits for: 400
-exclusions: 70
-repeated runs: 100
-standing plans: 402
-rehearsals: 440
-kustomizations: 442
-plans that share a workload: 443
-nodes that another plan keeps out: 431
-drains of others, and the read-only install: 403
-preflight: 101
-spare capacity: 350
-nodes that stay cordoned: 541
-resource claims: 393
-limit of all plans: 82
+pending taint: pending_taint_moves_every_pod_once
+zones: drains_one_zone_after_the_other
+deadlocks: younger_node_is_uncordoned_in_a_deadlock
+waiting for replacements: waits_for_replacements_before_the_next_node
+what the next node waits for: says_what_the_next_node_waits_for
+exclusions: exclusion_uncordons_a_node
+repeated runs: repeats_in_each_window
+standing plans: standing_plan_keeps_a_sick_node_out
+rehearsals: status_says_today_what_would_fail_in_the_window
+kustomizations: doctor_renders_the_overlays_of_a_repository
+plans that share a workload: a_plan_waits_for_the_replacements_of_another_plan
+nodes that another plan keeps out: nobody_else_uncordons_a_sick_node
+drains of others, and the read-only install: explains_a_stuck_kubectl_drain_with_the_right_to_read
+preflight: preflight_touches_nothing
+spare capacity: takes_only_the_nodes_that_the_cluster_can_spare
+nodes that stay cordoned: leaves_the_last_node_to_the_pods
+resource claims: nodes_with_resource_claims_go_one_at_a_time
+limit of all plans: max_cordoned_nodes_limits_all_plans
 
 # Maintenance
-release: 90
-reboot: 91
-upgrade and deletion: 93
-volumes: 97
-reboot component: 102
-DaemonSet pods after a reboot: 300
-marks for autoscalers: 304
-load balancers: 305
-canary: 307
-rollback and accept: 480
-control plane: 314
-checks on objects: 381
-checks on Prometheus: 382
-Jobs: 365
-results of Jobs: 401
+release: annotation_ends_maintenance
+reboot: detects_a_reboot_from_before_its_start
+upgrade and deletion: upgrade_and_deletion_end_maintenance
+volumes: waits_for_detached_volumes
+reboot component: reboots_nodes_that_need_it
+DaemonSet pods after a reboot: crashing_node_pod_stops_the_plan_at_one_node
+marks for autoscalers: autoscalers_are_kept_away_only_during_maintenance
+load balancers: node_leaves_load_balancers_before_it_is_handed_over
+canary: others_wait_until_the_canary_has_stayed_well
+rollback and accept: a_rollback_returns_one_node_until_a_person_accepts
+control plane: only_control_plane_node_is_rebooted_on_request
+checks on objects: a_comparison_of_different_types_holds_the_plan
+checks on Prometheus: a_query_holds_and_releases_a_plan
+Jobs: a_job_that_goes_wrong_says_why
+results of Jobs: jobs_are_judged_by_their_result
 
 # The controller
-schema: 6
-examples of the manual: 420
-protobuf: 29
-crash: 5
-permissions: 23
-limits of each account: 502
-leader election: 80
-gaps of watches: 390
-metrics: 120
-kstatus: 86
-notifications: 373
-old names: 262
-what the last release has stored: 520
+schema: schema_refuses_wrong_plans
+examples of the manual: accepts_each_example_of_the_manual
+protobuf: reads_pods_alike_from_protobuf_and_json
+crash: continues_after_a_crash
+permissions: touches_no_node_without_permission_to_evict
+limits of each account: each_account_has_only_its_documented_rights
+leader election: hands_over_before_its_own_pod_is_evicted
+gaps of watches: plan_evicts_nothing_until_its_watches_are_current
+metrics: metrics_follow_a_blocked_drain
+kstatus: kubectl_wait_sees_ready_and_stalled
+notifications: a_chat_hears_of_each_change_once
+old names: only_a_stored_plan_keeps_old_names
+what the last release has stored: finishes_what_0ba36e99_stored
 
 # The plugin
-drain command: 182
-doctor: 185
-forecast: 342
-forecast with volumes and a database: 452
-provider's upgrade, and the minimum of an autoscaler: 506
-live view: 370
-create and retry: 372
-reboot and nodes: 460
-impact: 461
-dump: 550
+drain command: commands_and_a_plan_share_nodes
+doctor: doctor_corrects_budgets
+forecast: forecasts_a_surge_and_a_maintenance_in_progress
+forecast with volumes and a database: forecasts_agree_beside_volumes_and_a_database
+provider's upgrade, and the minimum of an autoscaler: previews_judge_at_the_minimum_of_an_autoscaler
+live view: drain_has_a_live_view
+create and retry: creates_a_plan_and_retries_its_failed_nodes
+reboot and nodes: reboots_now_and_shows_what_is_patched
+impact: all_commands_report_the_same_impact
+dump: a_dump_has_no_password_and_gives_the_same_answers
 
 # The model of Kubernetes
 budgets and the Eviction API: parity
