@@ -254,7 +254,7 @@ fn the_pods_of_a_drained_node_get_their_room_first() {
     world.drain("a");
     world.set_node("b", |node| node.ready = "False".into());
     world.set_node("spare", |node| {
-        node.allocatable = drainplan_model::cluster::Resources::new([("pods".into(), 1000)])
+        node.allocatable = drainplan_model::cluster::Resources::new([("pods".into(), 1000)]);
     });
     assert_eq!(world.next_moves(), NOTHING);
     assert!(world.helped_workload("queue").delay.unwrap().contains("no node has room"));

@@ -289,8 +289,8 @@ fn a_failed_maintenance_stalls_the_plan_until_a_person_reacts() {
         (
             |world| {
                 world.change_spec(|spec| {
-                    spec.max_failed_nodes = Some(drainplan_model::api::IntOrPercent::Int(1))
-                })
+                    spec.max_failed_nodes = Some(drainplan_model::api::IntOrPercent::Int(1));
+                });
             },
             "a",
         ),
