@@ -4,11 +4,14 @@
 //! 22:03. The next node waits, and the plan is stalled. A person reverts the image, so the new node has drifted too. Karpenter replaces it,
 //! and the stall ends with it. Each decision looks at the nodes anew. A missing pod has no time of its own, so the status stores since when a
 //! node is unhealthy. It also stores the last broken node, because the image is no better when a spot notice takes that node.
+//!
+//! [`Health`] judges a new node as it judges a node after its maintenance. But a new node gets no record: its failure must outlast its
+//! Node object, and must not cordon a node that Karpenter is to replace.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use drainplan_model::api::{BrokenNode, Message, NewNodes, after};
+use drainplan_model::api::{BrokenNode, DrainPlanSpec, Message, NewNodes, after};
 use drainplan_model::cluster::{NODE_POOL, Node, Pod, RestartPolicy};
 use jiff::{SignedDuration, Timestamp};
 
@@ -17,15 +20,13 @@ use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::draft::findings::NewNodeHealth;
 use crate::planner::draft::plan::PlanDraft;
-use crate::planner::maintenance::record::Baseline;
+use crate::planner::maintenance::record::{Baseline, SETTLING};
 use crate::planner::messages::{self, remedies};
 use crate::planner::needs::selection::{matcher, shows};
 use crate::planner::stored::seconds::as_stored;
 
 /// How many DaemonSets, NodePools and unhealthy nodes a status lists.
 const MAX_NAMES: usize = 64;
-/// A pod without a readiness probe is Ready before its first crash.
-const STEADY: SignedDuration = SignedDuration::from_secs(10);
 /// On a healthy new node, pods can crash for a while until its network works.
 const FIRST_CRASHES: SignedDuration = SignedDuration::from_mins(2);
 /// How long a node that has drifted again may take to start. Karpenter then replaces it out of turn.
@@ -57,56 +58,87 @@ pub fn note_old_node(ctx: &Context<'_>, node: &Node, known: &mut Option<NewNodes
     }
 }
 
+/// What one look at a new node finds.
+enum Look {
+    Healthy {
+        since: Timestamp,
+    },
+    /// A broken node has a problem that no start explains.
+    Unhealthy {
+        problem: Message,
+        is_broken: bool,
+    },
+}
+
+fn look(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &NewNodes, node: &Node, created: Timestamp) -> Look {
+    let mut baseline = Baseline::default();
+    if !draft.plan.spec.ignores_node_pods() {
+        baseline.pods.extend(known.daemon_sets.iter().cloned());
+    }
+    let health = Health::of(ctx, node, &baseline);
+    let own_pods = || health.pods.values().flatten().copied();
+    let workload_pod = failing_workload(draft, ctx, known, node);
+    let is_broken = health.is_broken(ctx.now) || workload_pod.is_some_and(|pod| crashes(pod, ctx.now));
+    let is_healthy = health.is_good() && !is_broken && workload_pod.is_none();
+    let is_accepted = Some(created) <= draft.known.accepted_until();
+    if is_healthy || is_accepted {
+        return Look::Healthy { since: own_pods().filter_map(ready_since).fold(created, Timestamp::max) };
+    }
+    let failing = own_pods().find(|pod| pod.crash_loop_until().is_some()).or(workload_pod);
+    if let Some(until) = failing.and_then(Pod::crash_loop_until) {
+        ctx.wake(until);
+    }
+    let problem = health.problem(ctx).or(failing.map(|pod| describe_pod(ctx, pod))).unwrap_or_default();
+    Look::Unhealthy { problem, is_broken }
+}
+
+/// Returns for how long a new node may be unhealthy before it stalls the plan.
+fn patience(spec: &DrainPlanSpec, is_broken: bool, is_reverted: bool) -> SignedDuration {
+    let timeout = spec.maintenance_timeout().value();
+    if is_broken {
+        FIRST_CRASHES
+    } else if is_reverted {
+        timeout.min(START)
+    } else {
+        timeout
+    }
+}
+
 /// Looks at the new nodes of a plan. Also returns why they stall it, if they do.
 pub fn find(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> (NewNodeHealth, Option<Message>) {
     let spec = &draft.plan.spec;
     let (mut found, mut stall) = (NewNodeHealth::default(), None);
-    let (Some(known), true) = (&draft.state.new_nodes, spec.expects_new_nodes()) else {
+    let Some(known) = draft.state.new_nodes.as_ref().filter(|_| spec.expects_new_nodes()) else {
         return (found, stall);
     };
-    let accepted = draft.known.accepted_until();
-    let mut baseline = Baseline::default();
-    if !spec.ignores_node_pods() {
-        baseline.pods.extend(known.daemon_sets.iter().cloned());
-    }
-    // In a busy pool some node is always starting. Only those are awaited that can have the pods of the last old node.
     let last_end =
         draft.state.nodes.values().filter_map(|state| state.finished_at).max().or(draft.state.started_at);
     let nodes = new_nodes(draft, ctx, known);
     for &(node, created) in &nodes {
-        let health = Health::of(ctx, node, &baseline);
-        let workload = failing_workload(draft, ctx, known, node);
-        let is_broken = health.is_broken(ctx.now) || workload.is_some_and(|pod| crashes(pod, ctx.now));
+        // In a busy pool some node is always starting. Only those are awaited that can have the pods of the last old node.
+        let may_have_moved_pods = Some(created) <= last_end;
         let is_reverted = spec.method().follows_drift && node.needs_replacement();
-        let pods = || health.pods.values().flatten();
-        if (health.is_good() && !is_broken && workload.is_none()) || Some(created) <= accepted {
-            let since = pods().filter_map(|pod| ready_since(pod)).fold(created, Timestamp::max);
-            if Some(created) <= last_end && ctx.waits_until(after(since, STEADY)) {
-                found.awaited.get_or_insert_with(|| messages::awaiting_steady_node(&node.name));
+        let (problem, is_broken) = match look(draft, ctx, known, node, created) {
+            Look::Unhealthy { problem, is_broken } => (problem, is_broken),
+            Look::Healthy { since } => {
+                if may_have_moved_pods && ctx.waits_until(after(since, SETTLING)) {
+                    found.awaited.get_or_insert_with(|| messages::awaiting_steady_node(&node.name));
+                }
+                if !is_reverted {
+                    found.healthy_since.push((since, node.name.clone()));
+                }
+                continue;
             }
-            found.healthy_since.extend((!is_reverted).then(|| (since, node.name.clone())));
-            continue;
-        }
-        let failing = pods().copied().find(|pod| pod.crash_loop_until().is_some()).or(workload);
-        failing.and_then(Pod::crash_loop_until).into_iter().for_each(|until| ctx.wake(until));
-        let problem = health.problem(ctx).or(failing.map(|pod| describe_pod(ctx, pod))).unwrap_or_default();
+        };
         let since = known.unhealthy_since.get(&*node.name).cloned().unwrap_or(as_stored(ctx.now));
         if found.unhealthy_since.len() < MAX_NAMES {
             found.unhealthy_since.insert(node.name.to_string(), since.clone());
         }
-        let timeout = spec.maintenance_timeout().value();
-        let patience = if is_broken {
-            FIRST_CRASHES
-        } else if is_reverted {
-            timeout.min(START)
-        } else {
-            timeout
-        };
-        let is_overdue = !ctx.waits_until(after(since.0, patience));
+        let is_overdue = !ctx.waits_until(after(since.0, patience(spec, is_broken, is_reverted)));
         if is_overdue {
-            found
-                .reverted
-                .extend((is_reverted && with_loss(draft, ctx, node).is_none()).then(|| node.name.clone()));
+            if is_reverted && with_loss(draft, ctx, node).is_none() {
+                found.reverted.push(node.name.clone());
+            }
             found.unhealthy.push(node.name.clone());
             stall.get_or_insert_with(|| describe(draft, ctx, node, &problem));
         }
@@ -114,7 +146,7 @@ pub fn find(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> (NewNodeHealth, Option<
             let (name, created_at) = (node.name.to_string(), as_stored(created));
             found.broken = Some(BrokenNode { name, created_at, lost_at: None });
         }
-        if is_overdue || is_broken || Some(created) <= last_end {
+        if is_overdue || is_broken || may_have_moved_pods {
             found.awaited = Some(messages::awaiting_new_node(&node.name, &problem));
         }
     }

@@ -35,7 +35,7 @@ impl NodeRecord {
             (None, Some(marked)) if !is_unfinished => Self { plan: marked.plan.clone(), ..Self::default() },
             (None, _) => return Ok(None),
         };
-        let needs_cordon = record.state == MaintenanceState::Unfinished
+        let needs_cordon = record.state() == MaintenanceState::Unfinished
             || record.failure.as_ref().is_some_and(Failure::needs_cordon);
         let evidence = match marked {
             None if needs_cordon => Evidence::NotLeftCordoned,
@@ -58,9 +58,12 @@ impl NodeRecord {
         }
         let migrated = || serde_json::from_value(migration::record(text)?).ok();
         let record: Self = serde_json::from_str(text).ok().or_else(migrated).ok_or(Unreadable)?;
-        let has_names = syntax::is_subdomain(&record.plan)
-            && record.failure.as_ref().is_none_or(|failure| syntax::is_subdomain(&failure.plan));
-        if has_names && record.fits_its_state() { Ok(record) } else { Err(Unreadable) }
+        let is_valid = |failure: &Failure| syntax::is_subdomain(&failure.plan) && failure.state.is_failure();
+        if syntax::is_subdomain(&record.plan) && record.failure.as_ref().is_none_or(is_valid) {
+            Ok(record)
+        } else {
+            Err(Unreadable)
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use drainplan_model::api::words::shorten;
 use drainplan_model::api::{Capacity, DrainPlan, MaintenanceState, WaitFor, names};
 use drainplan_model::cluster::{Claim, Node, Pod};
 use jiff::{SignedDuration, Timestamp};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// How long the pods must stay Ready after a reboot or an upgrade. A crashing container without a probe is Ready between its crashes.
 pub const SETTLING: SignedDuration = SignedDuration::from_secs(10);
@@ -22,12 +22,14 @@ pub const MAX_CAUSE: usize = 400;
 
 /// The last maintenance of a node. Its keys say "ordered" for a request.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
+#[serde(rename_all = "camelCase", remote = "Self")]
 #[allow(clippy::struct_excessive_bools, reason = "independent facts, as the Node stores them")]
 pub struct NodeRecord {
+    #[serde(skip_serializing)]
     pub version: Version,
-    /// Only `state.rs` changes it. It is `Requested` as long as the work has its claim.
-    pub state: MaintenanceState,
+    /// Only `state.rs` changes it. [`Self::state`] follows from it, the failure and the watch.
+    #[serde(rename = "state", skip_serializing)]
+    pub progress: Progress,
     /// Whether the node has shown that the requested work has begun. Until then, a tool or a Job may act at any time.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub begun: bool,
@@ -98,6 +100,49 @@ pub struct NodeRecord {
     /// Who has asked for the plan, and why.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub requester: Option<Box<Requester>>,
+}
+
+/// The annotation has the whole state, for those who read it.
+impl Serialize for NodeRecord {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        struct Annotation<'r> {
+            version: Version,
+            state: MaintenanceState,
+            #[serde(flatten, with = "NodeRecord")]
+            fields: &'r NodeRecord,
+        }
+        Annotation { version: self.version, state: self.state(), fields: self }.serialize(to)
+    }
+}
+
+impl<'de> Deserialize<'de> for NodeRecord {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        // With `remote`, serde has derived this function instead of the trait.
+        Self::deserialize(from)
+    }
+}
+
+/// How far the work itself has come.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+#[serde(from = "MaintenanceState")]
+pub enum Progress {
+    /// The work still has its claim.
+    Requested,
+    /// The plan has given up the work, which may still happen.
+    Unfinished,
+    #[default]
+    Ended,
+}
+
+impl From<MaintenanceState> for Progress {
+    fn from(state: MaintenanceState) -> Self {
+        match state {
+            MaintenanceState::Requested => Self::Requested,
+            MaintenanceState::Unfinished => Self::Unfinished,
+            _ => Self::Ended,
+        }
+    }
 }
 
 /// Who has asked for a plan, and why. Whoever may write the plan can write anything here.
@@ -411,7 +456,7 @@ impl NodeRecord {
 
     /// Whether the claim of the work has not ended.
     pub(crate) fn is_in_work(&self) -> bool {
-        self.state == MaintenanceState::Requested
+        self.progress == Progress::Requested
     }
 
     /// Returns the end of the last work that has succeeded.
@@ -529,8 +574,8 @@ impl NodeRecord {
 
 /// Returns since when the reboot agent has asked for a reboot of its machine.
 pub fn reboot_required_since(node: &Node) -> Option<Timestamp> {
-    node.labels.get(names::REBOOT_REQUIRED)?;
-    node.annotations.get(names::REBOOT_REQUIRED_SINCE)?.parse().ok()
+    let since = node.annotations.get(names::REBOOT_REQUIRED_SINCE)?;
+    if node.labels.get(names::REBOOT_REQUIRED).is_some() { since.parse().ok() } else { None }
 }
 
 impl Failure {

@@ -4,7 +4,7 @@ use drainplan_model::api::MaintenanceState;
 use jiff::Timestamp;
 
 use super::next::{Effect, Evidence, next};
-use super::record::{Failure, NodeRecord};
+use super::record::{Failure, NodeRecord, Progress};
 use super::status::Conclusion;
 use crate::planner::stored::plan_state::NodeState;
 
@@ -24,28 +24,29 @@ impl NodeState {
 }
 
 impl NodeRecord {
-    /// Makes a transition. `carry_out` gets its effect, and still finds the earlier state in the record.
+    /// Returns the state of the maintenance. A watch goes on beside a failure, and beside unfinished work.
+    #[must_use]
+    pub fn state(&self) -> MaintenanceState {
+        match (self.progress, &self.failure, &self.watch) {
+            (Progress::Requested, ..) => MaintenanceState::Requested,
+            (_, Some(failure), _) => failure.state,
+            (Progress::Unfinished, ..) => MaintenanceState::Unfinished,
+            (.., Some(watch)) if watch.unhealthy_since.is_some() => MaintenanceState::Unhealthy,
+            (.., Some(_)) => MaintenanceState::Watched,
+            (.., None) => MaintenanceState::Over,
+        }
+    }
+
+    /// Makes a transition. `carry_out` gets its effect, which begins or ends the failure and the watch.
     pub(in crate::planner) fn see(
         &mut self,
         evidence: Evidence,
         now: Timestamp,
         carry_out: impl FnOnce(&mut Self, Effect),
     ) -> Effect {
-        let (state, effect) = next(self.state, evidence, now);
+        let (state, effect) = next(self.state(), evidence, now);
         carry_out(self, effect);
-        self.state = state;
-        if state.is_failure()
-            && let Some(failure) = &mut self.failure
-        {
-            failure.state = state;
-        }
-        // The watch goes on beside other states. When they end, it may have ended too, or have found a problem.
-        if self.watch.is_none() && state == MaintenanceState::Watched {
-            (self.state, _) = next(state, Evidence::NotWatched, now);
-        } else if self.unhealthy_since().is_some() {
-            (self.state, _) = next(state, Evidence::Worse, now);
-        }
-        debug_assert!(self.fits_its_state(), "after {evidence:?}: {self:?}");
+        self.enter(state);
         effect
     }
 
@@ -56,25 +57,21 @@ impl NodeRecord {
         now: Timestamp,
         carry_out: impl FnOnce(&mut Self, Effect),
     ) {
-        (self.state, _) = next(self.state, Evidence::LetGo, now);
+        let (releasing, _) = next(self.state(), Evidence::LetGo, now);
+        self.enter(releasing);
         self.begun = false;
         let inherited = self.failure.as_ref().map(|failure| failure.state);
-        self.see(Evidence::Settled { conclusion, is_in_doubt, inherited }, now, carry_out);
+        let (state, effect) = next(releasing, Evidence::Settled { conclusion, is_in_doubt, inherited }, now);
+        carry_out(self, effect);
+        self.enter(state);
     }
 
-    /// Whether the record has the failure and the watch that its state needs.
-    pub(super) fn fits_its_state(&self) -> bool {
-        let failure = self.failure.as_ref().map(|failure| failure.state);
-        match self.state {
-            MaintenanceState::Requested => {
-                self.watch.is_none() && failure.is_none_or(MaintenanceState::is_failure)
-            }
-            MaintenanceState::Watched | MaintenanceState::Unhealthy => {
-                self.watch.is_some() && failure.is_none()
-            }
-            MaintenanceState::Unfinished => failure.is_none(),
-            MaintenanceState::Over => self.watch.is_none() && failure.is_none(),
-            state => state.is_failure() && failure == Some(state),
+    fn enter(&mut self, state: MaintenanceState) {
+        self.progress = state.into();
+        if state.is_failure()
+            && let Some(failure) = &mut self.failure
+        {
+            failure.state = state;
         }
     }
 }

@@ -163,7 +163,7 @@ impl Followed<'_> {
         if is_free && recovery::is_retried_in_service(ctx, node, &self.record) {
             self.see(ctx, Evidence::RetriedInService);
         }
-        match self.record.state {
+        match self.record.state() {
             MaintenanceState::Failed | MaintenanceState::Recovering if is_free => {
                 let recovered = self.follow_failure(ctx);
                 (self.follow_watch(ctx), recovered)

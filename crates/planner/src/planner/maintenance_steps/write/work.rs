@@ -10,8 +10,8 @@ use crate::planner::context::Context;
 use crate::planner::health::comparison::Health;
 use crate::planner::maintenance::next::Effect;
 use crate::planner::maintenance::record::{
-    AFTER_JOB, AFTER_RESTART, Boot, Failure, FailureKind, MAX_CAUSE, NodeRecord, Reach, Requester, Soak,
-    Versions, Watch, WorkResult, reboot_required_since, short,
+    AFTER_JOB, AFTER_RESTART, Boot, Failure, FailureKind, MAX_CAUSE, NodeRecord, Progress, Reach, Requester,
+    Soak, Versions, Watch, WorkResult, reboot_required_since, short,
 };
 use crate::planner::maintenance::request::{self, WorkRequest};
 use crate::planner::maintenance::status::Conclusion;
@@ -74,7 +74,7 @@ impl Work<'_> {
             requester: known.and_then(|known| Requester::of(&known.plan)).map(Box::new),
             before,
             baseline: state.baseline().bounded(),
-            state: MaintenanceState::Requested,
+            progress: Progress::Requested,
             ..NodeRecord::default()
         };
         let listed = known.and_then(|known| known.plan.status.as_ref()?.needs.as_ref()?.node(&node.name));
