@@ -11,7 +11,7 @@ use std::process::{Command, Output, Stdio};
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use drainplan_model::api::{DrainPlan, DrainPlanStatus, names};
+use drainplan_model::api::{DrainPlan, DrainPlanStatus, Problem, names};
 use drainplan_model::cluster::Node;
 use drainplan_planner::planner::NodeRecord;
 use drainplan_planner::planner::agent::{self, Machine, Step};
@@ -115,6 +115,20 @@ fn stored_statuses_are_read_whole() {
             let mut fields = json!(written_again);
             json_patch::merge(&mut fields, &json!(written_again.notes));
             assert_has(&fields, &plan["status"], &path);
+        }
+    }
+}
+
+#[test]
+fn a_stored_failure_is_a_problem_as_soon_as_it_is_read() {
+    for release in releases() {
+        let stored = plans(&release.join("cluster.yaml"));
+        let failed = stored.iter().filter(|plan| plan["status"]["phase"] == "Failed");
+        let statuses: Vec<DrainPlanStatus> =
+            failed.map(|plan| serde_json::from_value(plan["status"].clone()).unwrap()).collect();
+        assert!(!statuses.is_empty(), "{}", release.display());
+        for status in statuses {
+            assert!(status.problems().iter().any(Problem::is_error), "{}: {status:?}", release.display());
         }
     }
 }

@@ -244,7 +244,7 @@ fn blockers(nodes: &[NodeReport]) -> Vec<Problem> {
         let all = Remedy::run("list all", Command::drainplan(["nodes", "-o", "yaml"]));
         problems.push(Problem::info(
             "More",
-            compose!("other causes hold {}", count(left_out, "more node")).with(all),
+            compose!("other causes block {}", count(left_out, "more node")).with(all),
         ));
     }
     problems
@@ -255,7 +255,7 @@ fn about_plans(nodes: &[NodeReport], plans: &[DrainPlan], now: Timestamp) -> Vec
     let is_awaited = |plan: &&DrainPlan| nodes.iter().any(|node| node.next_plan == plan.metadata.name);
     let mut problems = Vec::new();
     for plan in plans.iter().filter(is_awaited) {
-        let all = plan.status.iter().flat_map(drainplan_model::api::migration::problems);
+        let all = plan.status.iter().flat_map(|status| status.problems().to_vec());
         problems.extend(all.filter(|it| it.foreseen && it.is_error() && !it.message.is_empty()));
         problems.extend(plan_problems::exclusion(plan, now));
     }

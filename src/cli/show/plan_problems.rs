@@ -1,6 +1,6 @@
 //! The problems of a plan as the plugin shows them: those of its status, and those that only its spec tells.
 
-use drainplan_model::api::{DrainPlan, Message, NodeReason, Problem, Remedy, compose, migration};
+use drainplan_model::api::{DrainPlan, Message, NodeReason, Problem, Remedy, compose};
 use drainplan_planner::planner::Calendar;
 use jiff::{SignedDuration, Timestamp};
 
@@ -14,7 +14,7 @@ pub fn of_plan(plan: &DrainPlan, now: Timestamp) -> Vec<Problem> {
         let text = "no controller has processed it. If that lasts, check that drainplan-controller runs, and without --read-only";
         return vec![Problem::info("New", text)];
     };
-    let mut all = migration::problems(status);
+    let mut all = status.problems().to_vec();
     if status.observed_generation < plan.metadata.generation {
         all.push(Problem::warning(
             "Outdated",
@@ -49,7 +49,7 @@ pub fn overdue(plan: &DrainPlan, now: Timestamp) -> Option<Message> {
 
 /// Whether the plan needs attention.
 pub fn is_blocked(plan: &DrainPlan) -> bool {
-    plan.status.as_ref().is_some_and(|status| migration::problems(status).iter().any(Problem::is_error))
+    plan.status.as_ref().is_some_and(|status| status.problems().iter().any(Problem::is_error))
 }
 
 /// Names the exclusion that is in force, or that comes before the next window.
@@ -60,6 +60,6 @@ pub fn exclusion(plan: &DrainPlan, now: Timestamp) -> Option<Problem> {
     let name = plan.metadata.name.as_deref();
     Some(Problem::info(
         "Exclusion",
-        compose!("an exclusion holds plan {} from {} until {}", name, first.start.0, first.end.0),
+        compose!("an exclusion pauses plan {} from {} until {}", name, first.start.0, first.end.0),
     ))
 }

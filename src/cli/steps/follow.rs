@@ -204,8 +204,7 @@ impl Shown<'_> {
             let is_end = new.finished_at.is_some() && ["Completed", "Failed"].contains(&event.reason);
             let is_problem = event.severity == planner::Severity::Warning
                 && event.reason != EventReason::NodeFailed.as_str();
-            let has_own_line =
-                new.problems.is_some() && (is_problem || ["Running", "Suspended"].contains(&event.reason));
+            let has_own_line = is_problem || ["Running", "Suspended"].contains(&event.reason);
             event.subject == planner::Subject::Plan && !has_own_line && !is_end
         });
         let has_new_phase = new.finished_at.is_none() && old.and_then(|old| old.phase) != new.phase;

@@ -44,6 +44,10 @@ mod shared;
 mod signal_rules;
 mod signals;
 mod spec;
+#[allow(
+    dead_code,
+    reason = "KubeSchema copies the status with its `remote`, and nothing serializes the copy"
+)]
 mod status;
 pub mod syntax;
 mod version;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 use kube::KubeSchema;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use super::lenient::is_zero;
 use super::migration::notes::StoredNotes;
@@ -19,8 +19,9 @@ use super::{
 
 /// What the controller has done, and what it waits for.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[schemars(transform = enum_values::describe, transform = schema::status)]
+// With `remote`, serde derives functions instead of its traits, so that `migration/status.rs` can complete what it has read.
+#[serde(rename_all = "camelCase", remote = "Self")]
+#[schemars(rename = "DrainPlanStatus", transform = enum_values::describe, transform = schema::status)]
 pub struct DrainPlanStatus {
     /// Generation of the spec that this status describes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
@@ -28,10 +29,10 @@ pub struct DrainPlanStatus {
     /// The state of the plan in one word, for people. Programs should read the conditions.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub phase: Option<PlanPhase>,
-    /// Number of the current run, counted from 1. A run is one pass over the nodes. Only a plan that repeats has this field.
+    /// Number of the current run of a repeating plan, counted from 1.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub run: Option<i32>,
-    /// When the plan started. From this time on, the plan was allowed to start nodes.
+    /// When the plan was first allowed to start nodes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub started_at: Option<Time>,
     /// Since when the plan is suspended.
@@ -43,31 +44,27 @@ pub struct DrainPlanStatus {
     /// The last run that has ended. Only a plan that repeats has this field.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub last_run: Option<LastRun>,
-    /// Up to nine runs before lastRun. The latest run is listed first.
+    /// Up to nine runs before lastRun, the latest first.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub earlier_runs: Vec<LastRun>,
     /// Since when the plan has been idle: no node is in progress, and no node can start.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub idle_since: Option<Time>,
-    /// Names in spec.nodes.names that match no node. The plan waits until you correct the names or the nodes exist.
+    /// Names in spec.nodes.names that match no node.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing_nodes: Vec<String>,
-    /// When the plan will end if nothing changes. The controller simulates the plan on a copy of the cluster, and repeats the
-    /// simulation while the plan runs. The field is absent if a node is expected to fail, or if the cluster is too large
-    /// to be simulated. `kubectl drainplan forecast` shows the details.
+    /// When the plan will end if nothing changes. The field is absent if a node is expected to fail, or if the cluster is too large to be
+    /// simulated.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub expected_end: Option<Time>,
     /// When the next window opens.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub next_window: Option<Time>,
-    /// How many nodes are done. For example, 5/12 means that 5 of the plan's 12 nodes are done.
+    /// How many nodes are done, such as 5/12.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub progress: Option<String>,
-    /// What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
-    /// The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
-    /// the value begins with the check. If a failed node stops the plan, the value names that node.
-    /// If a preflight finds blocked nodes without such pods, the value is their number. While a plan waits, the value names what
-    /// would block its next run.
+    /// What blocks the plan or its next run: a PodDisruptionBudget, a reason such as LocalData, a check, a failed node, or a number of
+    /// nodes. "+2" stands for two more.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub blocked_on: Option<String>,
     /// What a person should know about the plan now, with what helps. `kubectl drainplan status` shows this list.
@@ -85,11 +82,10 @@ pub struct DrainPlanStatus {
     /// Internal: three columns of `kubectl get`.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub columns: Option<Columns>,
-    /// What the next run will cost even if it succeeds, with one entry for each kind. Only a plan that waits, or that has
-    /// preflightOnly, has this field.
+    /// What the next run will cost even if it succeeds. Only a plan that waits, or that has preflightOnly, has this field.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub impact: Vec<PlanWarning>,
-    /// Up to 100 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of shop/db". A reason without a PDB also has an entry for each workload.
+    /// Up to 100 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of shop/db".
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub would_block: Vec<String>,
     /// Up to 10 nodes whose failed maintenance stops the plan.
@@ -98,11 +94,10 @@ pub struct DrainPlanStatus {
     /// The last result of each check.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,
-    /// Since when the plan has waited for nothing but its checks. timeouts.checks counts from this time.
+    /// Since when the plan has waited only for its checks.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub awaiting_checks_since: Option<Time>,
-    /// Names of the canary nodes that were deleted before the end of pace.canary.soak. After three lost canaries, the plan starts
-    /// no more nodes.
+    /// Names of the canaries that were deleted before the end of their soak.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub lost_canaries: Vec<String>,
     /// The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
@@ -122,8 +117,7 @@ pub struct DrainPlanStatus {
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     #[x_kube(merge_strategy = ListMerge::Map(vec!["type".into()]))]
     pub conditions: Vec<Condition>,
-    /// All nodes in progress, and up to 100 other nodes. The other nodes have ended, are blocked, or wait because another plan or
-    /// tool works on them.
+    /// All nodes in progress, and up to 100 nodes that have ended, are blocked, or wait for another plan or tool.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<NodeStatus>,
     /// Names of nodes that are done and not listed in nodes.
@@ -135,16 +129,14 @@ pub struct DrainPlanStatus {
     /// Names of nodes that were skipped and are not listed in nodes.
     #[serde(default, skip_serializing_if = "NodeNames::is_empty")]
     pub more_skipped: NodeNames,
-    /// Deployments to which an earlier release has added a replica for pods.surge. The warning ExtraReplica has the command that
-    /// takes that replica back.
+    /// Deployments to which an earlier release has added a replica. See the warning ExtraReplica.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub surges: Vec<SurgedDeployment>,
-    /// The workloads whose pods this plan evicts. A workload stays in the list until it has as many available pods as it had
-    /// Ready pods before.
+    /// The workloads that have not got back all the pods that this plan has evicted.
     #[serde(with = "shared", default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<MovedOwner>")]
     pub moved: Vec<Arc<MovedOwner>>,
-    /// The PodDisruptionBudgets (PDBs) that select waiting pods. The controller computes their numbers from the pods.
+    /// The PodDisruptionBudgets that select waiting pods, with numbers that the controller computes from the pods.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub budgets: Vec<BudgetStatus>,
     /// The controller's own notes.
@@ -152,6 +144,12 @@ pub struct DrainPlanStatus {
     #[serde(flatten, serialize_with = "Notes::as_line", deserialize_with = "StoredNotes::read")]
     #[schemars(with = "StoredNotes")]
     pub notes: Notes,
+}
+
+impl Serialize for DrainPlanStatus {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        Self::serialize(self, to)
+    }
 }
 
 impl DrainPlanStatus {
@@ -251,7 +249,8 @@ pub struct NodeStatus {
     pub uid: String,
     /// Phase of the node.
     pub phase: NodePhase,
-    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/reference/states.md lists all stages.
+    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/reference/drainplan.md#stages lists all
+    /// stages.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
     pub stage: Option<String>,

@@ -22,4 +22,4 @@ mod tests;
 
 pub use record::record;
 pub use spec::{earlier_specs, respell};
-pub use status::{maintenance_of, problems, run_problems};
+pub use status::{maintenance_of, run_problems};

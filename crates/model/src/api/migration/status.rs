@@ -1,9 +1,23 @@
 //! The fields that a stored status may lack.
 
+use serde::{Deserialize, Deserializer};
+
 use crate::api::{
     DrainPlanStatus, MaintenanceState, MaintenanceStatus, NodePhase, NodeReason, NodeStatus, PlanPhase,
-    PlanWarning, Problem, condition,
+    PlanWarning, Problem, Problems, condition,
 };
+
+/// Gives a status the list of problems that early releases did not store.
+impl<'de> Deserialize<'de> for DrainPlanStatus {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let mut status = Self::deserialize(from)?;
+        // The API server gives a new plan an empty status.
+        if status.problems.is_none() && status.phase.is_some() {
+            status.problems = Some(Problems::worst_of(problems(&status)));
+        }
+        Ok(status)
+    }
+}
 
 /// Returns the maintenance of a node. Without a state that fits the phase Maintenance, the other fields give that state.
 #[must_use]
@@ -35,12 +49,8 @@ pub fn run_problems(status: &DrainPlanStatus) -> Vec<Problem> {
     status.warnings.iter().filter(is_of_run).map(Problem::from).collect()
 }
 
-/// Returns the problems of a plan. A status without them has only the finished messages of its conditions.
-#[must_use]
-pub fn problems(status: &DrainPlanStatus) -> Vec<Problem> {
-    if let Some(problems) = &status.problems {
-        return problems.items.clone();
-    }
+/// Returns the problems of a status that lacks them, from the finished messages of its conditions.
+fn problems(status: &DrainPlanStatus) -> Vec<Problem> {
     let new = if is_held(status) { Problem::error } else { Problem::info };
     let ready = status.condition(condition::STALLED).or(status.condition(condition::READY));
     let mut all = Vec::from_iter(ready.map(|found| new(&found.reason, found.message.as_str())));

@@ -145,14 +145,11 @@ fn new_warnings(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<Change<'sta
     let had = |reason: &str| old.warnings.iter().any(|it| it.reason == reason);
     let mut known: BTreeSet<_> =
         old.notes.run_problems.iter().chain(old.problems()).map(Problem::identity).collect();
-    // An early release has stored only the sentences.
-    let listed = new
-        .notes
-        .run_problems
-        .iter()
-        .chain(new.problems())
-        .filter(|it| old.problems.is_some() || !had(&it.reason));
-    let present = listed.filter(|it| known.insert(it.identity())).map(Problem::to_warning);
+    let listed = new.notes.run_problems.iter().chain(new.problems());
+    // A warning that has named no nodes and objects stands for all of its reason.
+    let present = listed
+        .filter(|it| !known.contains(&(&*it.reason, &[], &[])) && known.insert(it.identity()))
+        .map(Problem::to_warning);
     let has_new_cause = new.would_block.iter().any(|cause| !old.would_block.contains(cause));
     let is_news =
         |reason: &str| !had(reason) || (has_new_cause && reason == WarningReason::NodesWouldBlock.as_str());

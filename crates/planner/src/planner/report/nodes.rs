@@ -489,7 +489,7 @@ impl ComingPlan<'_> {
                 (slot, compose!("not started yet, because node {node} is unhealthy after its maintenance"))
             }
             // The wait for a slot that the plan uses itself is no problem, and its finished sentence may have a command.
-            Some(next) if next.reason == slot && status.problems.is_some() && in_progress > 0 => {
+            Some(next) if next.reason == slot && in_progress > 0 => {
                 (slot, said(status, slot, &messages::awaiting_slot(in_progress)))
             }
             Some(next) => (&*next.reason, said(status, &next.reason, &next.message)),
