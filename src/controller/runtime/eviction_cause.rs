@@ -42,9 +42,13 @@ fn code_and_cause(answer: &Result<EvictionAnswer, CallError>) -> (Cow<'static, s
     }
 }
 
-/// Whether the server has no such pod. An admission webhook may answer 404, too.
+/// Whether the server has no such pod, or no such namespace. A 404 also comes from an admission webhook, for a PDB that was just
+/// deleted, and from a server whose Eviction API is switched off.
 pub fn is_pod_gone(status: &Status) -> bool {
-    status.code == 404 && cause(status) != EvictionCause::AdmissionDenied
+    let missing_kind = status.details.as_ref().filter(|it| !it.name.is_empty()).map(|it| &*it.kind);
+    status.code == 404
+        && matches!(missing_kind, Some("pods" | "namespaces"))
+        && cause(status) != EvictionCause::AdmissionDenied
 }
 
 /// Returns the code if it is an HTTP status: an admission webhook may answer with any number.
@@ -90,6 +94,26 @@ mod tests {
     fn labels_of(answer: &Result<EvictionAnswer, CallError>) -> (String, &'static str) {
         let (code, cause) = labels(answer, false);
         (code.into_owned(), cause.as_str())
+    }
+
+    #[test]
+    fn only_a_missing_pod_or_namespace_shows_that_the_pod_is_gone() {
+        let pod = json!({"kind": "pods", "name": "web-1"});
+        for (message, details, is_gone) in [
+            ("pods \"web-1\" not found", pod.clone(), true),
+            ("namespaces \"shop\" not found", json!({"kind": "namespaces", "name": "shop"}), true),
+            (
+                "poddisruptionbudgets.policy \"web\" not found",
+                json!({"kind": "poddisruptionbudgets", "name": "web"}),
+                false,
+            ),
+            ("the server could not find the requested resource", json!({}), false),
+            ("404 page not found", json!(null), false),
+            ("admission webhook \"guard.example.com\" denied the request: no", pod, false),
+        ] {
+            let status = json!({"status": "Failure", "code": 404, "message": message, "details": details});
+            assert_eq!(is_pod_gone(&serde_json::from_value(status).unwrap()), is_gone, "{message}");
+        }
     }
 
     #[test]
