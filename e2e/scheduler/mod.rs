@@ -1,6 +1,6 @@
 //! Compares the model of the scheduler with the real one: does this pod fit, and where not?
 //!
-//! `make scheduler-parity [PODS=2000] [SEED=1]`. Each round draws new nodes, and creates one random pod after the other. A pod that is
+//! `make case NAME="--slow kube_scheduler" [PODS=2000] [SEED=1]`. Each round draws new nodes, and creates one random pod after the other. A pod that is
 //! bound must fit its node in the model. A pod that preempts must fit no node, and the model must know that node as a candidate. A pod
 //! that is refused must fit nowhere, also not by preemption, and the scheduler's message must count the same nodes for each reason.
 

@@ -31,6 +31,7 @@ pub enum Outcome {
 pub struct Stage {
     pub nodes: Vec<String>,
     client: Client,
+    version: String,
     pods: Recorder<Pod>,
     /// The namespaces and volumes, and the nodes, as JSON.
     fixed: String,
@@ -91,6 +92,7 @@ impl Stage {
         let fixed = testbed.kubectl(&["get", "namespaces,persistentvolumes", "-o", "json"]).await?;
         let pods = Recorder::start(Api::all(client.clone()), None).await?;
         Ok(Self {
+            version: client.apiserver_version().await?.git_version,
             nodes: names,
             client,
             pods,
@@ -174,7 +176,8 @@ impl Stage {
         for pod in pods {
             files.add_text("pod.json", &serde_json::to_string(pod)?)?;
         }
-        let (cluster, notes) = files.finish();
+        let (mut cluster, notes) = files.finish();
+        cluster.server_version = Some(self.version.as_str().into());
         notes.skipped.is_empty().then_some(cluster).with_context(|| notes.skipped.join("\n"))
     }
 

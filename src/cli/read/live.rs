@@ -145,13 +145,15 @@ impl Live {
         lists.add_to(cluster).await
     }
 
-    /// Adds the PersistentVolumes, which may tie pods to some nodes, and their attachments. Continues without them if they may not be listed.
-    pub async fn read_volumes(&self, cluster: &mut Cluster) -> anyhow::Result<()> {
+    /// Adds what else decides where pods fit: the PersistentVolumes, their attachments, and the version of the scheduler's rules.
+    /// Continues without the volumes if they may not be listed.
+    pub async fn read_placement(&self, cluster: &mut Cluster) -> anyhow::Result<()> {
         // The scope allows it to go on without permission.
         let mut lists = Lists::new(self.client.clone(), &self.server, &Scope::One(String::new()));
         lists.read_cluster_scoped::<kinds::PersistentVolume>();
         lists.read_cluster_scoped::<kinds::VolumeAttachment>();
         lists.add_to(cluster).await?;
+        cluster.server_version = self.read_version().await;
         let unread: Vec<String> = cluster.not_listed().map(|kind| kind.plural().to_owned()).collect();
         cluster.unread.kinds.extend(unread);
         Ok(())

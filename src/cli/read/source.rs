@@ -278,7 +278,7 @@ impl Source {
     pub async fn read_with_volumes(&self, scope: &Scope) -> anyhow::Result<Cluster> {
         let mut cluster = self.read(scope).await?;
         match self {
-            Self::Live(live) => live.read_volumes(&mut cluster).await?,
+            Self::Live(live) => live.read_placement(&mut cluster).await?,
             Self::Files { cluster: whole, .. } => cluster.volumes = whole.volumes.clone(),
         }
         Ok(cluster)
@@ -308,10 +308,9 @@ pub async fn for_forecast(source: &Source) -> anyhow::Result<Cluster> {
                 ),
                 read => read?,
             };
-            live.read_volumes(&mut cluster).await?;
+            live.read_placement(&mut cluster).await?;
             cluster.set_devices(devices::read(&live.once()).await);
             live.read_intermediaries(&mut cluster).await;
-            cluster.server_version = live.read_version().await;
             Ok(cluster)
         }
         Source::Files { cluster, dump, .. } => {
@@ -335,5 +334,5 @@ pub async fn plans_for_forecast(source: &Source) -> anyhow::Result<Known> {
         }
         return Ok(Known { plans, gaps: Vec::new() });
     }
-    Ok(Known::of(source.plans().await, "the forecast ignores other plans, which may hold these nodes"))
+    Ok(Known::of(source.plans().await, "the forecast ignores other plans, which may reserve these nodes"))
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use drainplan_model::api::KubeletVersion;
 use drainplan_model::cluster::{Cluster, Node, Placement, Pod, PodTerm, Spread, Text, ZONE};
 use foldhash::HashMap;
 
@@ -166,8 +167,7 @@ impl<'a> Neighbours<'a> {
         }
         let mut is_counted = false;
         for (index, spread) in placement.spread.iter().enumerate() {
-            // An empty selector counts no pod here.
-            let counts = !spread.pods.requirements.is_empty()
+            let counts = (!spread.pods.requirements.is_empty() || empty_selector_counts(scene.cluster))
                 && spread.pods.matches(&other.labels)
                 && other.namespace == pod.namespace
                 && !other.terminating()
@@ -218,4 +218,10 @@ impl<'a> Neighbours<'a> {
         self.apart.0.keys().all(|key| self.apart.around(node, key).unwrap_or(0) == 0)
             && (terms().all(|term| near(term) > Some(0)) || is_first())
     }
+}
+
+/// Whether a spread constraint with an empty selector counts all pods of its namespace. Before Kubernetes 1.38, it counts none.
+fn empty_selector_counts(cluster: &Cluster) -> bool {
+    let versions = KubeletVersion::parse("1.38.0").zip(cluster.server_version.as_deref());
+    versions.is_none_or(|(first, server)| !first.has_higher_minor_than(server))
 }

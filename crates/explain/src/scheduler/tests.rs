@@ -1,4 +1,4 @@
-//! Where pods fit. `make scheduler-parity` compares random pods with the real scheduler.
+//! Where pods fit. `make case NAME="--slow kube_scheduler"` compares random pods with the real scheduler.
 
 use drainplan_model::cluster::{Cluster, Files, Pod, Unmodelled};
 use serde_json::{Value, json};
@@ -67,6 +67,25 @@ fn avoids(app: &str, more: &Value) -> Value {
 
 fn cpus(number: u8) -> Value {
     json!({"containers": [{"resources": {"requests": {"cpu": number}}}]})
+}
+
+#[test]
+fn an_empty_spread_selector_counts_all_pods_from_kubernetes_1_38_on() {
+    let spread = json!({"topologySpreadConstraints": [
+        {"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {}}]});
+    let mut cluster = cluster(&[pod("shop/db-0", &on("a")), pod("shop/web-new", &spread)]);
+    let moves = Moves::default();
+    for (version, misfit) in [
+        (Some("v1.37.2"), None),
+        (Some("v1.38.0-eks-1a2b"), Some(Misfit::Spread)),
+        (None, Some(Misfit::Spread)),
+    ] {
+        cluster.server_version = version.map(Into::into);
+        let scene = Scene { cluster: &cluster, moves: &moves, drained: None };
+        let load = Load::of(cluster.pods_on("a").map(AsRef::as_ref));
+        let found = Fit::new(scene, named(&cluster, "web-new")).misfit(cluster.node("a").unwrap(), &load);
+        assert_eq!(found, misfit, "{version:?}");
+    }
 }
 
 #[test]

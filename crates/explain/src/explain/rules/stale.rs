@@ -67,9 +67,12 @@ fn wrong_status(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
         budget_numbers::list(&details.state.computed.numbers)
     );
     let (why, remedy) = match overlapping_budgets(case.snapshot.cluster, budget) {
-        // Before Kubernetes 1.38 the controller updates only one of the budgets of a pod (`disruption.go: getPdbForPod`).
+        // `disruption.go: getPdbForPod`.
         Some(overlap) => (
-            compose!(" The disruption controller updates only one of the PDBs of a pod. {}", overlap.message),
+            compose!(
+                " Before Kubernetes 1.38, the disruption controller updates only one of the PDBs of a pod. {}",
+                overlap.message
+            ),
             overlap.remedy,
         ),
         // Any change makes the controller compute the budget. It may have missed a pod that another budget selected, too.
