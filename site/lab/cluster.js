@@ -25,6 +25,7 @@ const choice = find('#plan');
 let question = { files: [], budgets: [] };
 // The budgets as they are in the files.
 let sliders = [];
+// The answer for the budgets as they are in the files.
 let first;
 // The time that all answers about a question are for.
 let now;
@@ -61,8 +62,7 @@ async function ask(want) {
     const answer = ready || (await planner.ask(about(question.budgets, want)));
     if (!answer || asked !== mine) return undefined;
     place.innerHTML = answer.html;
-    const patches = [element('p', {}, 'These commands change the real PDBs in the same way:'), element('pre', {}, answer.patches.join('\n'))];
-    find('#patches').replaceChildren(...(answer.patches.length ? patches : []));
+    showChanges(answer);
     place.classList.remove('outdated');
     place.setAttribute('aria-busy', 'false');
     return answer;
@@ -73,6 +73,19 @@ async function ask(want) {
     place.setAttribute('aria-busy', 'false');
     return null;
   }
+}
+
+const changed = (answer) => answer.sliders.filter(({ unavailable, real }) => unavailable !== real);
+
+// Says which budgets differ from the real ones, what that changes, and how to change the real ones.
+function showChanges(answer) {
+  const names = changed(answer).map(({ namespace, name }) => `${namespace}/${name}`);
+  const effect = first ? `: ${difference(first, answer)}` : '';
+  if (names.length) find('#forecast').prepend(element('p', { className: 'difference' }, `With the changed ${names.length > 1 ? 'PDBs' : 'PDB'} ${names.join(', ')}${effect}.`));
+  const patches = [element('p', {}, 'These commands change the real PDBs in the same way:'), element('pre', {}, answer.patches.join('\n'))];
+  const operated = changed(answer).filter(({ isOperated }) => isOperated).map(({ namespace, name }) => (
+    element('p', {}, `An operator writes PDB ${namespace}/${name}, and would undo a patch. Change the resource of that operator instead.`)));
+  find('#patches').replaceChildren(...(answer.patches.length ? patches : []), ...operated);
 }
 
 // Returns the changes of budgets when one slider is moved.
@@ -111,11 +124,11 @@ async function prepare(present) {
 async function start() {
   now = new Date().toISOString();
   prepared.clear();
+  first = undefined;
   const answer = await ask('forecast');
   if (!answer) return answer;
   if (!answer.hasProvider) choice.querySelector(`[value="${UPGRADE}"]`)?.remove();
   text.disabled = Boolean(choice.value);
-  first = answer.patches.length ? undefined : answer;
   const known = [...choice.options].map(({ value }) => value);
   choice.append(...answer.plans.filter((name) => !known.includes(name)).map((name) => element('option', { value: name }, name)));
   find('#loaded').replaceChildren(...answer.warnings.map((warning) => element('span', { className: 'bad' }, `${warning}. `)));
@@ -123,6 +136,16 @@ async function start() {
   const title = element('p', {}, 'These PDBs block a node or cost the most time. Further right, a PDB allows more evictions at once:');
   find('#sliders').replaceChildren(...(sliders.length ? [title, ...sliders.map(label)] : []));
   find('#cluster-actions').hidden = isLocal;
+  if (changed(answer).length) {
+    const mine = asked;
+    const unchanged = await planner.ask(about([], 'forecast')).catch(() => undefined);
+    if (asked !== mine) return answer;
+    first = unchanged;
+    find('#forecast .difference').remove();
+    showChanges(answer);
+  } else {
+    first = answer;
+  }
   // Says what would save time, which takes longer.
   const savings = sliders.length && (answer.upgrade ? answer : await ask('savings'));
   if (savings) prepare(savings);
@@ -141,9 +164,7 @@ function label(slider) {
     show();
     question.budgets = moved(slider, input.valueAsNumber);
     const answer = await ask('forecast');
-    if (!answer) return;
-    if (first) find('#forecast').prepend(element('p', { className: 'difference' }, `With these budgets: ${difference(first, answer)}.`));
-    prepare(answer);
+    if (answer) prepare(answer);
   });
   return element('label', {}, `${namespace}/${name} `, value, input);
 }

@@ -1,5 +1,6 @@
 // Draws a drain step by step: the nodes with their pods, the numbers of the budgets, and what happens.
 import { clock, element, find, span } from './dom.js';
+import { isReplica } from './scenario.js';
 
 const SIGNS = { Ready: '✓', Starting: '…', Stopping: '×', Failing: '!', Finished: '–' };
 const WORDS = { Ready: 'Ready', Starting: 'starting', Stopping: 'stopping', Failing: 'in a crash loop', Finished: 'finished' };
@@ -27,6 +28,14 @@ export function show(answer) {
   draw();
 }
 
+const isDown = (step) => !step.nodes.some(({ pods }) => pods.some(({ name, state }) => state === 'Ready' && isReplica(name)));
+
+// Returns for how many seconds of a drain no replica is Ready.
+function downtime(end) {
+  const lengths = steps.map((step, number) => (isDown(step) ? Math.max(steps[number + 1]?.at ?? end, step.at) - step.at : 0));
+  return lengths.reduce((sum, length) => sum + length);
+}
+
 function verdict({ nodes, seconds, budgets }) {
   const blocked = nodes.filter((node) => node.blocked);
   const waits = nodes.flatMap((node) => node.waits);
@@ -36,6 +45,10 @@ function verdict({ nodes, seconds, budgets }) {
     const isSure = blocked.every((node) => node.reason === 'Blocked');
     title = `✕ ${isSure ? 'Never' : 'Stuck'}: ${blocked.length} of ${nodes.length} nodes cannot be drained`;
     text = steps.flatMap((step) => step.happenings).find((happening) => happening.why && happening.kind !== 'slow')?.why ?? blocked[0].message;
+  } else if (steps.some(isDown)) {
+    kind = 'never';
+    title = `! Done after ${span(seconds)}, but the application is down for ${span(downtime(seconds))}`;
+    text = `All ${nodes.length} nodes are drained. For that time, no pod of the application is Ready.`;
   } else if (waits.length && !budgets.length) {
     text = `All ${nodes.length} nodes are drained, and no eviction is refused. Between two nodes, the plan itself waits for the new pods.`;
   } else if (waits.length) {

@@ -20,6 +20,6 @@ function route() {
 
 // `kubectl drainplan lab` has no other page.
 if (isLocal) find('.brand').removeAttribute('href');
-find('#share').addEventListener('click', (event) => copy(event.target, document.location.hash || '#playground'));
+find('#share').addEventListener('click', (event) => copy(event.target, playground.toAddress()));
 addEventListener('hashchange', route);
 route();

@@ -12,34 +12,46 @@ let scenario;
 let asked;
 
 // Only what differs from the defaults is in the address.
-const toAddress = () => {
+export const toAddress = () => {
   const changed = Object.entries(scenario).filter(([name, value]) => value !== defaults[name]);
-  return `#${new URLSearchParams(changed)}`;
+  return changed.length ? `#${new URLSearchParams(changed)}` : '#playground';
 };
 
 export function open(address) {
   // Without a scenario in the address, the last one stays.
-  if (scenario && !Object.keys(defaults).some((name) => address.has(name))) return;
+  if (scenario && !Object.keys(defaults).some((name) => address.has(name))) {
+    history.replaceState(undefined, '', toAddress());
+  } else {
+    scenario = fromAddress(address);
+    fill();
+    change();
+  }
+  const describe = ([name, text]) => {
+    if (name === 'playground') return [];
+    if (!Object.hasOwn(defaults, name)) return `The link has the setting ${name}, which the Playground does not know.`;
+    return text === String(scenario[name]) ? [] : `The link has ${name}=${text}, which the Playground cannot show. It shows ${name}=${scenario[name]}.`;
+  };
+  find('#wrong-link').textContent = [...address].flatMap(describe).join(' ');
+}
+
+function fromAddress(address) {
   const given = Object.entries(defaults).map(([name, value]) => {
     const text = address.get(name);
     if (text === null) return [name, value];
     if (typeof value === 'number') return [name, /^\d+$/.test(text) ? Number(text) : value];
     return [name, [...controls.elements[name].options].some((option) => option.value === text) ? text : value];
   });
-  scenario = Object.fromEntries(given);
-  fill();
-  change();
-  const wrong = Object.keys(defaults).filter((name) => address.has(name) && address.get(name) !== String(scenario[name]));
-  const sentences = wrong.map((name) => `The link has ${name}=${address.get(name)}, which the Playground cannot show. It shows ${name}=${scenario[name]}.`);
-  find('#wrong-link').textContent = sentences.join(' ');
+  return Object.fromEntries(given);
 }
 
 // Sets the controls to the scenario.
 function fill() {
-  const most = scenario.unit === 'percent' ? 100 : scenario.replicas;
-  controls.elements.amount.max = most;
-  controls.elements.failing.max = scenario.replicas;
-  controls.elements.atOnce.max = scenario.nodes;
+  const { replicas, nodes, amount, failing, atOnce } = controls.elements;
+  // The limits of the others follow from these two, once they are within their own.
+  [replicas.value, nodes.value] = [scenario.replicas, scenario.nodes];
+  amount.max = scenario.unit === 'percent' ? 100 : replicas.value;
+  failing.max = replicas.value;
+  atOnce.max = nodes.value;
   for (const [name, value] of Object.entries(scenario)) controls.elements[name].value = value;
   // The browser keeps the values within their limits.
   read();

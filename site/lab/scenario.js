@@ -18,6 +18,8 @@ export const defaults = {
 const names = { namespace: 'shop', budget: 'web', deployment: 'web', set: 'web-5d9c7' };
 const ago = (now, seconds) => new Date(now - seconds * 1000).toISOString().replace(/\.\d+/, '');
 
+export const isReplica = (pod) => pod.startsWith(names.deployment);
+
 export const nodeNames = (scenario) => Array.from({ length: scenario.nodes }, (_, number) => `node-${number + 1}`);
 
 export const written = (scenario) => (scenario.unit === 'percent' ? `${scenario.amount}%` : scenario.amount);
@@ -115,5 +117,7 @@ export const request = (scenario, now = Date.now()) => ({
   now: new Date(now).toISOString(),
   files: [{ name: 'playground.json', text: JSON.stringify(objects(scenario, now)) }],
   plan: { manifest: JSON.stringify(plan(scenario)) },
+  // Pods that all crash do not show this time.
+  startup: scenario.startup,
   want: 'steps',
 });

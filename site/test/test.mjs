@@ -1,5 +1,5 @@
 // Drives the site in a real browser, and compares what the lab shows with `kubectl drainplan forecast` on the same objects.
-//   make site-check ONLY=WORD
+//   make test-site NAME=WORD
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { firstLine, start } from './browser.mjs';
 import { dump } from './dump.mjs';
 
 // Without optimizations, the forecast of a large dump takes minutes.
-const PLUGIN = 'target/bench/kubectl-drainplan';
+const PLUGIN = `${process.env.CARGO_TARGET_DIR ?? 'target'}/quick/kubectl-drainplan`;
 const folder = mkdtempSync(join(tmpdir(), 'site-test-'));
 let browser;
 let server;
@@ -233,7 +233,7 @@ test('a link holds a cluster, and its sliders say what would be faster', async (
   await slider.press('End');
   const most = Number(await slider.getAttribute('max'));
   const seconds = (of) => of.evaluate(([name, most]) => window.answers.find(({ budgets: [change] }) => change?.name === name && change.unavailable === most).forecast.seconds, [name, most]);
-  await page.getByText('With these budgets: ').waitFor({ timeout: 60_000 });
+  await page.getByText(`With the changed PDB ${namespace}/${name}: `).waitFor({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Copy a link with this cluster' }).click();
   await page.getByText(/^Copied/).waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -252,10 +252,10 @@ test('a link holds a cluster, and its sliders say what would be faster', async (
 const printed = (...words) => spawnSync(PLUGIN, words, { encoding: 'utf8', maxBuffer: 1e9 });
 const oneLine = (text) => text.replace(/\s+/g, ' ').trim();
 
-async function withPlugin(file, check) {
+async function withPlugin(file, check, options = {}) {
   const lab = spawn(PLUGIN, ['lab', '--from', file]);
   try {
-    const page = await open((await firstLine(lab)).match(/http:\S+/)[0]);
+    const page = await open((await firstLine(lab)).match(/http:\S+/)[0], options);
     await check(page);
     await close(page);
   } finally {
@@ -263,8 +263,8 @@ async function withPlugin(file, check) {
   }
 }
 
-async function withWebAssembly(file, check) {
-  const page = await open('lab/#cluster');
+async function withWebAssembly(file, check, options = {}) {
+  const page = await open('lab/#cluster', options);
   await page.locator('#files').setInputFiles(file);
   await check(page);
   await close(page);
@@ -331,6 +331,124 @@ test('a link with a wrong value says so', async () => {
   await close(page);
 });
 
+// Returns a file with a dump whose objects were changed.
+function edited(file, edit) {
+  const objects = JSON.parse(readFileSync(file, 'utf8'));
+  objects.items.forEach(edit);
+  const copy = join(folder, 'edited.json');
+  writeFileSync(copy, JSON.stringify(objects));
+  return copy;
+}
+
+async function assertFits(page) {
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth), 0, 'the page scrolls sideways');
+  const broken = await page.locator('.pools td:last-child').evaluateAll((cells) => cells.flatMap(({ firstChild: text }) => {
+    const isBroken = ({ 0: word, index }) => {
+      const range = new Range();
+      range.setStart(text, index);
+      range.setEnd(text, index + word.length);
+      return range.getClientRects().length > 1;
+    };
+    return [...text.data.matchAll(/\w+/g)].filter(isBroken).map(([word]) => word);
+  }));
+  assert.deepEqual(broken, []);
+}
+
+for (const width of [390, 1200]) {
+  const screen = { viewport: { width, height: 900 } };
+  const verdictOf = async (settings) => {
+    const page = await open(`lab/#${settings}`, screen);
+    await answered(page);
+    const verdict = page.locator('#verdict');
+    const shown = { kind: await verdict.getAttribute('class'), text: await verdict.textContent(), seconds: await page.evaluate(() => window.answers.at(-1).forecast.seconds) };
+    await assertFits(page);
+    await close(page);
+    return shown;
+  };
+
+  test(`at ${width} px, a link has the scene also after a visit to the other tab`, async () => {
+    const page = await open('lab/#replicas=4&nodes=2', screen);
+    await answered(page);
+    await page.getByRole('link', { name: 'Your cluster' }).click();
+    await page.getByRole('link', { name: 'Playground' }).click();
+    await page.getByRole('button', { name: 'Copy a link to this drain' }).click();
+    assert.equal(new URL(await until(() => page.evaluate(() => navigator.clipboard.readText()))).hash, '#replicas=4&nodes=2');
+    assert.equal(new URL(page.url()).hash, '#replicas=4&nodes=2');
+    await close(page);
+  });
+
+  test(`at ${width} px, a link with an unknown setting says so, and limits follow from what is shown`, async () => {
+    const page = await open('lab/#replcas=3&constructor=1&replicas=50&failing=40&nodes=20&atOnce=10', screen);
+    await answered(page);
+    const said = await page.locator('#wrong-link').textContent();
+    for (const part of ['setting replcas,', 'setting constructor,', 'shows replicas=12.', 'shows failing=12.', 'shows nodes=6.', 'shows atOnce=6.']) assert.ok(said.includes(part), said);
+    assert.deepEqual(await Promise.all(['amount', 'failing', 'atOnce'].map((name) => page.locator(`[name=${name}]`).getAttribute('max'))), ['12', '12', '6']);
+    await assertFits(page);
+    await close(page);
+  });
+
+  test(`at ${width} px, a drain that takes all pods down is not green`, async () => {
+    const { kind, text } = await verdictOf('replicas=1');
+    assert.equal(kind, 'never');
+    assert.match(text, /the application is down for (\d+ min )?\d+ s/);
+  });
+
+  test(`at ${width} px, the time to start counts when all pods crash`, async () => {
+    const crashing = 'replicas=2&failing=2&policy=AlwaysAllow&nodes=2';
+    const [fast, slow] = [await verdictOf(`${crashing}&startup=10`), await verdictOf(`${crashing}&startup=200`)];
+    assert.ok(slow.seconds >= fast.seconds + 190, `${slow.seconds} s and ${fast.seconds} s`);
+  });
+
+  test(`at ${width} px, the report and the lab fit, break no word, and put "or" between remedies`, async () => {
+    const pool = 'general-purpose-workers-eu-central-1a-20270110093000000000000001';
+    const file = edited('tests/dumps/verdicts/order.json', ({ kind, metadata }) => {
+      if (kind === 'Node') metadata.labels['eks.amazonaws.com/nodegroup'] = pool;
+    });
+    const check = async (page) => {
+      await page.locator('.pools td', { hasText: pool }).waitFor();
+      await assertFits(page);
+      assert.match((await page.locator('.problem').first().locator('li').allTextContents()).join('\n'), /^Let replacements start first.*\nOr in PDB acme\/jvm write/);
+    };
+    await withWebAssembly(file, check, screen);
+    const report = await open('about:blank', screen);
+    await report.setContent(printed('forecast', '--from', file, '-o', 'html').stdout);
+    await check(report);
+    await close(report);
+  });
+
+  test(`at ${width} px, a changed PDB stays marked after a switch of what is simulated`, () => withWebAssembly('tests/dumps/hpa-day.json', async (page) => {
+    await page.getByRole('slider', { name: 'd/web minAvailable: 2 of 5' }).press('ArrowLeft');
+    await page.getByText(/^With the changed PDB d\/web: .* node pools succeed/).waitFor();
+    await page.locator('#plan').selectOption('');
+    await page.locator('#forecast h1', { hasText: 'when will it be done?' }).waitFor();
+    await page.getByText(/^With the changed PDB d\/web: /).waitFor();
+    assert.equal(await page.locator('.difference').count(), 1);
+    await assertFits(page);
+  }, screen));
+
+  test(`at ${width} px, each flag is named with its command`, async () => {
+    for (const name of ['common-blip', 'nine-nodes', 'slow-stop']) {
+      await withPlugin(`tests/dumps/verdicts/${name}.json`, async (page) => {
+        await answered(page, '#forecast');
+        const sentences = await page.locator('#forecast :is(p, li):not(:has(pre))', { hasText: ' --' }).allTextContents();
+        assert.ok(sentences.length);
+        for (const sentence of sentences) assert.match(sentence, /^((?! --).)* forecast --/);
+      }, screen);
+    }
+  });
+
+  test(`at ${width} px, the PDB of an operator gets no patch`, () => {
+    const file = edited('tests/dumps/hpa-day.json', ({ kind, metadata }) => {
+      if (kind === 'PodDisruptionBudget') metadata.ownerReferences = [{ apiVersion: 'example.com/v1', kind: 'Shop', name: 'web', uid: 'shop', controller: true }];
+    });
+    return withWebAssembly(file, async (page) => {
+      await page.getByRole('slider', { name: 'd/web minAvailable: 2 of 5' }).press('ArrowLeft');
+      await page.locator('#patches', { hasText: 'An operator writes PDB d/web' }).waitFor();
+      assert.ok(!(await page.locator('#cluster').textContent()).includes('kubectl patch'));
+    }, screen);
+  });
+}
+
 test('the remedy of the crash loop ends the drain, and a PDB of 100 % gets no blame', async () => {
   const page = await open('lab/');
   await page.getByRole('button', { name: 'Crash loop' }).click();
@@ -393,11 +511,11 @@ test('small moves of the sliders of a cluster with 50 nodes are answered at once
     const [place, before] = [document.querySelector('#forecast'), window.answers.length];
     const took = [];
     for (let unavailable = 0; unavailable <= Number(slider.max); unavailable += 1) {
-      const last = place.querySelector('.difference');
+      const last = place.querySelector('h1');
       const start = Date.now();
       slider.value = unavailable;
       slider.dispatchEvent(new Event('input'));
-      while ((place.querySelector('.difference') ?? last) === last) await new Promise(requestAnimationFrame);
+      while (place.querySelector('h1') === last) await new Promise(requestAnimationFrame);
       took.push(Date.now() - start);
     }
     return [window.answers.length - before, Math.max(...took)];
@@ -484,7 +602,7 @@ test('a slow phone paints the lab almost as soon as a single sentence', async ()
 });
 
 test('the search of the manual leads to the page of a term', async () => {
-  for (const [term, path] of [['RBAC', 'reference/security.html'], ['maxFailedNodes', 'reference/fields.html'], ['BudgetNeverAllows', 'reference/reasons.html'], ['pace.soak', 'reference/fields.html']]) {
+  for (const [term, path] of [['RBAC', 'reference/security.html'], ['maxFailedNodes', 'reference/drainplan.html'], ['BudgetNeverAllows', 'reference/reasons.html'], ['pace.soak', 'reference/drainplan.html']]) {
     const page = await open('index.html');
     await page.getByLabel('Toggle Searchbar').click();
     await page.getByRole('searchbox').fill(term);
@@ -524,7 +642,7 @@ test('each link of the manual leads to a page and a heading that exist', async (
 });
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-for (const path of ['index.html', 'lab/', 'lab/#cluster', 'docs/start/tutorial.html', 'docs/reference/reasons.html', 'docs/reference/fields.html', 'docs/start/how-a-plan-works.html']) {
+for (const path of ['index.html', 'lab/', 'lab/#cluster', 'docs/start/tutorial.html', 'docs/reference/reasons.html', 'docs/reference/drainplan.html', 'docs/start/how-a-plan-works.html']) {
   for (const [width, colorScheme] of [[360, 'dark'], [1400, 'light']]) {
     test(`${path} is accessible and fits ${width} pixels (${colorScheme})`, async () => {
       const page = await open(path, { viewport: { width, height: 900 }, colorScheme });

@@ -1,6 +1,7 @@
 //! What the page gets.
 
 use std::ops::ControlFlow;
+use std::time::Duration;
 
 use drainplan_model::cluster::{Cluster, only_plan};
 use kube::ResourceExt;
@@ -119,7 +120,7 @@ fn of_upgrade(
     Ok(Answer {
         html: markup::html(&upgrade.document()),
         sliders: sliders::sliders(
-            &question.cluster,
+            &loaded.cluster,
             sliders::of_upgrade(&upgrade),
             &request.budgets,
             question.now,
@@ -155,7 +156,10 @@ fn of_plan(
         plan,
         now,
         settings: loaded.settings.clone(),
-        assumptions: Assumptions::default(),
+        assumptions: Assumptions {
+            startup: request.startup.map(|seconds| Duration::from_secs(seconds.into())),
+            ..Assumptions::default()
+        },
     };
     let forecast = match request.want {
         Want::Forecast | Want::Link => forecast::verdict(&question, go_on),
@@ -173,7 +177,7 @@ fn of_plan(
     let forecast = forecast.map_err(|error| error.to_string())?;
     Ok(Answer {
         html: forecast::body(&forecast),
-        sliders: sliders::sliders(&question.cluster, sliders::of_plan(&forecast), &request.budgets, now),
+        sliders: sliders::sliders(&loaded.cluster, sliders::of_plan(&forecast), &request.budgets, now),
         forecast: Some(forecast),
         ..answer
     })

@@ -17,6 +17,8 @@ pub struct Request {
     /// What to change about budgets before.
     #[serde(default)]
     pub budgets: Vec<Change>,
+    /// After how many seconds a new pod of a plan is Ready, if no pod of its workload shows that.
+    pub startup: Option<u16>,
     /// What to answer beside the forecast.
     #[serde(default)]
     pub want: Want,

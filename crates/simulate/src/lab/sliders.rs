@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use drainplan_explain::budget::seems_operated;
 use drainplan_model::api::ClusterFlags;
 use drainplan_model::cluster::{BudgetKey, Cluster};
 use jiff::Timestamp;
@@ -16,31 +17,38 @@ const MAX_SLOW_SLIDERS: usize = 5;
 
 /// A budget that blocks a node, costs time, or was changed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Slider {
     pub namespace: String,
     pub name: String,
     /// How many pods the budget expects.
     pub pods: i32,
-    /// How many of them may be unavailable at once.
+    /// How many of them may be unavailable at once, in the simulation and in the real cluster.
     pub unavailable: i32,
+    pub real: i32,
     /// `maxUnavailable` or `minAvailable`.
     pub field: &'static str,
+    /// Whether an operator writes the budget, and would undo a patch.
+    pub is_operated: bool,
 }
 
-/// Changes budgets, and returns the commands that would do the same. One that no longer exists is left out.
+/// Changes budgets, and returns the commands that would do the same. The budget of an operator gets no command.
 pub fn change(cluster: &mut Cluster, changes: &[Change], now: Timestamp) -> Vec<String> {
     let apply = |Change { namespace, name, unavailable }: &Change| {
         let budget = cluster.budget(&key(namespace, name))?.clone();
         let present =
             Unavailable::of(cluster, &budget, now).filter(|present| present.allowed != *unavailable)?;
         cluster.apply_budget(present.allow(&budget, *unavailable).1);
+        if seems_operated(cluster, &budget) {
+            return None;
+        }
         let (field, value) = present.field(&budget, *unavailable);
         patch(&budget, field, value).line(&ClusterFlags::default())
     };
     changes.iter().filter_map(apply).collect()
 }
 
-/// Returns the sliders of these budgets, and of the changed ones.
+/// Returns the sliders of these budgets, and of the changed ones. `cluster` is without the changes.
 pub fn sliders(
     cluster: &Cluster,
     budgets: Vec<BudgetKey>,
@@ -50,12 +58,15 @@ pub fn sliders(
     let slider = |key: BudgetKey| {
         let budget = cluster.budget(&key)?;
         let unavailable = Unavailable::of(cluster, budget, now)?;
+        let change = changes.iter().find(|it| it.namespace == *key.namespace && it.name == *key.name);
         Some(Slider {
             namespace: key.namespace.to_string(),
             name: key.name.to_string(),
             pods: unavailable.pods,
-            unavailable: unavailable.allowed,
+            unavailable: change.map_or(unavailable.allowed, |it| it.unavailable.clamp(0, unavailable.pods)),
+            real: unavailable.allowed,
             field: unavailable.field(budget, 0).0,
+            is_operated: seems_operated(cluster, budget),
         })
     };
     let mut seen = BTreeSet::new();

@@ -91,8 +91,8 @@ fn tells_the_drain_step_by_step() {
 fn changes_budgets_as_their_sliders_say() {
     let cluster = cluster(&json!({"minAvailable": 1}));
     let slow = ask(&cluster, PLAN, &json!({}));
-    let slider =
-        json!({"namespace": "shop", "name": "web", "pods": 2, "unavailable": 1, "field": "minAvailable"});
+    let slider = json!({"namespace": "shop", "name": "web", "pods": 2, "unavailable": 1, "real": 1,
+        "field": "minAvailable", "isOperated": false});
     assert_eq!(slow["sliders"], json!([slider]));
     let change = json!({"budgets": [{"namespace": "shop", "name": "web", "unavailable": 2}]});
     let fast = ask(&cluster, PLAN, &change);

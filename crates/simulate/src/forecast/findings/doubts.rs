@@ -56,7 +56,7 @@ pub fn of_worst_cases(
             Reason::BudgetExhausted.as_str(),
             key,
             "comes near the time limit, like more PDBs than the forecast simulates",
-            "let it allow more evictions, or give the real times with --termination and --startup",
+            "let it allow more evictions, or give the real times with forecast --termination and --startup",
         )
     }));
     problems
@@ -70,7 +70,7 @@ fn of_budget(reason: &str, key: &BudgetKey, what: &str, remedy: &str) -> PoolPro
 
 fn of_shrinking(key: &BudgetKey) -> PoolProblem {
     let object = ObjectName::of_budget(key);
-    let title = format!("{object} may hold a drain for too long, if its workload has fewer pods than now");
+    let title = format!("{object} may block a drain for too long, if its workload has fewer pods than now");
     let text = "It allows enough evictions only with the pods of a Job, of a rollout, of a move, or beyond the minimum of an autoscaler.";
     let remedy = Remedy::other(
         "let it allow more evictions of the lasting pods, with maxUnavailable, or raise that minimum",
@@ -144,7 +144,9 @@ fn conditions(
         && trial.at_once > pool.at_once
     {
         let flags = format!("--provider {} --concurrency {}", provider.to_lowercase(), pool.at_once);
-        let remedy = Remedy::other(format!("or give your real setting with --pools FILE, or as in {flags}"));
+        let remedy = Remedy::other(format!(
+            "or give your real setting with forecast --pools FILE, or as in forecast {flags}"
+        ));
         conditions.push((
             format!("{provider} drains {} nodes at once, as {tool} sets by default", trial.at_once),
             Some(remedy),
@@ -162,13 +164,14 @@ fn conditions(
     conditions.extend(trial.case.doubts.iter().filter_map(|doubt| match doubt {
         Doubt::SlowStart if let Some(pod) = pod.filter(|pod| simulator.learner.guesses_start(pod)) => {
             let time = span(seconds(simulator.learner.times(pod).extremes.slowest_start));
-            let remedy =
-                Remedy::other("or give the real time, which the pods do not show, as in --startup 30s");
+            let remedy = Remedy::other(
+                "or give the real time, which the pods do not show, as in forecast --startup 30s",
+            );
             Some((format!("its pods take {time} to start"), Some(remedy)))
         }
         Doubt::SlowStart => phrase("pods start as slowly as the slowest one did"),
         Doubt::SlowStop => {
-            let remedy = Remedy::other("or give the real time to stop, as in --termination 10s");
+            let remedy = Remedy::other("or give the real time to stop, as in forecast --termination 10s");
             Some(("pods use their whole grace period".to_owned(), Some(remedy)))
         }
         Doubt::BrokenReplacement => phrase("new pods are broken like the one that is not Ready now"),

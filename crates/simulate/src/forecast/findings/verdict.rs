@@ -86,7 +86,7 @@ pub fn of_pool(
 pub fn unknown(question: &UpgradeQuestion, pool: &Pool<'_>, volumes: &LocalVolumes<'_>) -> PoolForecast {
     let gaps = pool.gaps.iter().map(|gap| {
         let remedy = format!(
-            "check that yourself, and accept the finding {SETTING_UNKNOWN} of NodePool {} with --ignore",
+            "check that yourself, and accept the finding {SETTING_UNKNOWN} of NodePool {} with forecast --ignore",
             pool.name
         );
         Problem::warning(

@@ -44,7 +44,7 @@ impl UpgradeForecast {
         let mut sections: BTreeMap<Option<String>, (usize, Vec<Block>)> = BTreeMap::new();
         let leads: [(_, Lead); 4] = [
             (errors, |pool, error| lead(pool, error, Some(effect(error)))),
-            (doubts, |pool, doubt| lead(pool, doubt, Some("may hold the upgrade"))),
+            (doubts, |pool, doubt| lead(pool, doubt, Some("may block the upgrade"))),
             (unread, |_, _| "Not checked:".to_owned()),
             (costs, |pool, cost| lead(pool, cost, None)),
         ];
@@ -93,18 +93,17 @@ fn lead(pool: &str, problem: &PoolProblem, verb: Option<&str>) -> String {
 }
 
 fn effect(error: &PoolProblem) -> &'static str {
-    if error.has("NotDrained") { "loses pods in the upgrade" } else { "holds the upgrade" }
+    if error.has("NotDrained") { "loses pods in the upgrade" } else { "blocks the upgrade" }
 }
 
 fn of_problem(lead: String, problem: &PoolProblem, wording: &Wording) -> Block {
     let sentence = |text: &str| format!("{}.", capitalized(text.trim_end_matches('.')));
-    let steps = problem.message.remedies.iter().map(|remedy| {
+    let steps = problem.message.remedies.iter().enumerate().map(|(place, remedy)| {
+        // Each remedy is enough by itself.
+        let or = if place == 0 || remedy.text.starts_with("or ") { "" } else { "or " };
+        let text = format!("{or}{}", remedy.text);
         let command = remedy.command.as_ref().and_then(|command| command.line(&ClusterFlags::default()));
-        let text = if command.is_some() {
-            format!("{}:", capitalized(&remedy.text))
-        } else {
-            sentence(&remedy.text)
-        };
+        let text = if command.is_some() { format!("{}:", capitalized(&text)) } else { sentence(&text) };
         Step { text, command }
     });
     let mut commands = problem.message.remedies.iter().filter_map(|remedy| remedy.command.as_ref());

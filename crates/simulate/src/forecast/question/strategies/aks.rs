@@ -94,6 +94,7 @@ pub fn forced(strategy: Strategy) -> Strategy {
     without_drain(strategy, "A forced upgrade of AKS ignores PDBs", "upgrade without force")
 }
 
+/// Some pages of AKS say instead that a PDB can fail the deletion.
 pub fn deletion(successor: Successor) -> Strategy {
     let strategy = Strategy::of_deletion(successor, TERRAFORM);
     without_drain(strategy, "Terraform deletes a pool of AKS without a drain", NEW_POOL_FIRST)
@@ -191,7 +192,7 @@ pub fn gap_of_cluster(cluster: Keys<'_>, now: jiff::Timestamp) -> Option<String>
         keys.is_true(force) && !keys.text(until).parse().is_ok_and(|until: jiff::Timestamp| until < now)
     });
     is_on.then(|| {
-        "the cluster forces its upgrades past the PDBs for a time; --provider aks --force simulates that"
+        "the cluster forces its upgrades past the PDBs for a time; forecast --provider aks --force simulates that"
             .to_owned()
     })
 }
