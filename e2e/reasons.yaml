@@ -1,6 +1,6 @@
 # Every reason of a pod with each outlook it can have, and the texts that users read. The end-to-end cases compare this file with what a
 # real controller writes into a plan's status, and with the output of `kubectl drainplan explain`. Unit tests compare the rows that
-# no control plane can show. docs/reference/reasons.md is generated from it (`make docs`); crates/explain/src/explain/rows.rs reads it.
+# no control plane can show. docs/reference/reasons.md is generated from it (`make generate`); crates/explain/src/explain/rows.rs reads it.
 #
 # row      Reason/Outlook, and a word for the situation where there are several
 # when     the situation, for readers, where the reason does not tell
@@ -21,7 +21,7 @@
     once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or
     add a rule for it with allow: [Protected] to spec.pods.rules
   kind: Other
-  case: 68
+  case: safe_to_evict_false_protects_a_pod
 
 - row: Protected/NeverClears/responder
   when: the pod has an eviction responder
@@ -43,7 +43,7 @@
     once eviction is safe, remove the annotation from this pod, or
     add a rule for it with allow: [Protected] to spec.pods.rules
   kind: Other
-  case: 130
+  case: explains_pods_that_may_finish
 
 - row: Protected/WillClear
   when: the pod is protected for one hour after its creation
@@ -54,7 +54,7 @@
     once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or
     add a rule for it with allow: [Protected] to spec.pods.rules
   kind: Wait
-  case: 130
+  case: explains_pods_that_may_finish
 
 - row: Unmanaged/NeverClears
   message: >-
@@ -63,7 +63,7 @@
     delete the pod by hand, run it by a Deployment or another controller, or
     add a rule for it with allow: [Unmanaged] to spec.pods.rules
   kind: Other
-  case: 13
+  case: bare_pods_and_local_data_need_permission
 
 - row: Unmanaged/MayClear
   when: with restartPolicy Never
@@ -74,7 +74,7 @@
     delete the pod by hand, run it by a Deployment or another controller, or
     add a rule for it with allow: [Unmanaged] to spec.pods.rules
   kind: Other
-  case: 130
+  case: explains_pods_that_may_finish
 
 - row: LocalData/NeverClears
   message: >-
@@ -82,7 +82,7 @@
   remedy: >-
     if the pod may lose this data, add a rule for it with allow: [EmptyDir] to spec.pods.rules
   kind: EditPlan
-  case: 13
+  case: bare_pods_and_local_data_need_permission
 
 - row: LocalData/NeverClears/unmarked
   when: with IfMarkedSafe
@@ -93,7 +93,7 @@
     or list each such volume in the pod's annotation cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes,
     with commas between them
   kind: EditPlan
-  case: 326
+  case: evicts_only_data_that_is_marked_safe
   explain: otherwise
 
 - row: LocalData/NeverClears/host
@@ -105,7 +105,7 @@
     tie the pod to its node with a nodeSelector for kubernetes.io/hostname, or move the data to a volume that other
     nodes can use; if the pod may lose this data, add a rule for it with allow: [NodeData] to spec.pods.rules
   kind: Other
-  case: 540
+  case: keeps_pods_with_their_host_data
   explain: otherwise
 
 - row: LocalData/MayClear
@@ -116,7 +116,7 @@
     wait until the pod has finished, with a longer timeout if needed; otherwise
     if the pod may lose this data, add a rule for it with allow: [EmptyDir] to spec.pods.rules
   kind: EditPlan
-  case: 130
+  case: explains_pods_that_may_finish
 
 - row: AwaitingCompletion/MayClear
   message: >-
@@ -125,7 +125,7 @@
   remedy: >-
     nothing to change: wait until the pod has finished; to evict it now, change the rule or the label
   kind: Wait
-  case: 130
+  case: explains_pods_that_may_finish
 
 - row: AwaitingCompletion/MayClear/job
   when: a Job without a retry
@@ -136,7 +136,7 @@
     wait until the pod has finished, with a longer spec.timeouts.node if needed; if the Job may fail, add a rule for
     its pods with action: Evict at the top of spec.pods.rules
   kind: Wait
-  case: 327
+  case: names_jobs_that_an_eviction_ends
   explain: otherwise
 
 - row: AwaitingCompletion/MayClear/annotation
@@ -158,7 +158,7 @@
   remedy: >-
     nothing to change: wait for the pod; to evict it sooner, lower atMost of the rule
   kind: Wait
-  case: 130
+  case: explains_pods_that_may_finish
   explain: otherwise
 
 - row: AwaitingCompletion/NeverClears
@@ -170,7 +170,7 @@
     change the rule in spec.pods.rules, or the label cluster.x-k8s.io/drain, that matches this pod; if its controller
     deletes it after the cordon, give the rule a limit such as atMost: 10m
   kind: EditPlan
-  case: 131
+  case: explains_pods_that_never_clear
 
 - row: AwaitingOrder/WillClear
   when: the earlier pods are terminating
@@ -179,7 +179,7 @@
   remedy: >-
     nothing to change: wait until the earlier pods are gone, or change the orders in spec.pods.rules
   kind: Wait
-  case: 66
+  case: evicts_pods_of_lower_order_first
   explain: otherwise
 
 - row: AwaitingOrder/MayClear
@@ -191,7 +191,7 @@
     follow the remedy of batch-‹7h2kq›, cache-‹m4x9z›, report-‹p5r8w› and 1 more, or change the orders in
     spec.pods.rules
   kind: Other
-  case: 130
+  case: explains_pods_that_may_finish
   explain: otherwise
 
 - row: AwaitingOrder/NeverClears
@@ -201,7 +201,7 @@
   remedy: >-
     follow the remedy of server-‹6c9d7f8b54-x2k1p›, or change the orders in spec.pods.rules
   kind: Other
-  case: 131
+  case: explains_pods_that_never_clear
   explain: otherwise
 
 - row: AwaitingOrder/WillClear/webhook
@@ -211,7 +211,7 @@
     node are gone and their replacements exist, so that the webhook sees them.
   remedy: "nothing to change: wait for the other pods; to avoid the wait, run this webhook on two nodes"
   kind: Wait
-  case: 325
+  case: no_pod_is_created_while_its_webhook_is_away
   explain: otherwise
 
 - row: AwaitingOrder/MayClear/operators
@@ -223,7 +223,7 @@
     nothing to change for this pod: wait until the operators have reacted; if one does not, the node is uncordoned. If an operator
     needs the other pods gone first, set spec.pods.whenBlocked: EvictOthers
   kind: Wait
-  case: 155
+  case: uncordons_when_an_operator_never_reacts
   explain: otherwise
 
 - row: AwaitingOrder/MayClear/room
@@ -234,7 +234,7 @@
   remedy: >-
     add or uncordon a node if these replacements stay Pending; to evict this pod anyway, set spec.pods.whenBlocked: EvictOthers
   kind: Other
-  case: 341
+  case: other_pods_wait_until_a_budget_has_found_room
   explain: otherwise
 
 - row: Forbidden/NeverClears
@@ -245,7 +245,7 @@
     grant user system:serviceaccount:drainplan-system:drainplan-controller the verb create on pods/eviction (API group
     "")
   kind: Other
-  case: 23
+  case: touches_no_node_without_permission_to_evict
   explain: otherwise
 
 - row: Forbidden/MayClear
@@ -270,7 +270,7 @@
   remedy: >-
     install the component manifests/components/surge (Helm: components.surge=true), or set spec.pods.surge: Never
   kind: Other
-  case: 234
+  case: needs_its_component_and_no_more_permissions
   explain: otherwise
 
 - row: Forbidden/NeverClears/delete
@@ -282,18 +282,18 @@
   remedy: >-
     install the component manifests/components/delete-pods (Helm: components.deletePods=true), or set spec.onNodeTimeout: Uncordon
   kind: Other
-  case: 241
+  case: deletes_nothing_without_the_component
   explain: otherwise
 
 - row: AwaitingSurge/WillClear
   budgets: [queue]
   message: >-
     PDB shop/queue (minAvailable: 1) can never allow an eviction. So a replacement starts first (spec.pods.surge), and
-    Deployment queue runs an extra pod until that one is Ready (about ‹2› s). Then this pod can be evicted.
+    Deployment queue runs one pod more until that one is Ready (about ‹2› s). Then this pod can be evicted.
   remedy: >-
     nothing to change: the plan does this while it drains the node
   kind: Wait
-  case: 230
+  case: moves_singletons_without_downtime
   explain: otherwise
 
 - row: AwaitingSurge/MayClear
@@ -301,7 +301,7 @@
   budgets: [web]
   message: >-
     PDB shop/web (minAvailable: 1) can never allow an eviction. So a replacement starts first (spec.pods.surge), and
-    Deployment web runs an extra pod until that one is Ready. Then this pod can be evicted. The new pod is not Ready
+    Deployment web runs one pod more until that one is Ready. Then this pod can be evicted. The new pod is not Ready
     yet: web-7d-1 on node-a.
   remedy: >-
     a slow image pull ends by itself, but FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair, so read the events of web-7d-1: kubectl describe pod/web-7d-1 -n shop
@@ -317,7 +317,7 @@
     ‹2026-12-01T10:05:00Z›.
   remedy: "remove the cause, or set spec.pods.surge: WhenBlocked, which evicts such pods"
   kind: Other
-  case: 330
+  case: keeps_a_singleton_whose_move_has_failed
   explain: otherwise
 
 - row: AwaitingRestart/WillClear
@@ -329,7 +329,7 @@
   remedy: >-
     nothing to change: the plan does this while it drains the node
   kind: Wait
-  case: 243
+  case: restarts_the_members_of_a_stateful_set_one_at_a_time
   explain: otherwise
 
 - row: AwaitingRestart/MayClear
@@ -352,7 +352,7 @@
     other pods that have to leave.
   remedy: add or uncordon a node that fits this pod
   kind: Other
-  case: 243
+  case: restarts_the_members_of_a_stateful_set_one_at_a_time
   explain: otherwise
 
 - row: MultipleBudgets/NeverClears
@@ -363,7 +363,7 @@
   remedy: >-
     keep one of shop/gold and shop/silver: delete the others, or exclude this pod from their selectors
   kind: EditBudget
-  case: 10
+  case: two_budgets_on_a_pod_block_it
 
 - row: MultipleBudgets/MayClear
   when: a pod of a Job
@@ -375,7 +375,7 @@
     wait until the pod has finished, with a longer timeout if needed; otherwise
     keep one of shop/again and shop/import: delete the others, or exclude this pod from their selectors
   kind: EditBudget
-  case: 157
+  case: budgets_never_block_finishing_pods_forever
 
 - row: MultipleBudgets/WillClear
   when: an operator replaces its PDB
@@ -395,7 +395,7 @@
   remedy: >-
     wait for the operator of Cluster db; if the pod stays, read its status: kubectl describe cluster.silent.example.dev/db -n shop
   kind: Wait
-  case: 155
+  case: uncordons_when_an_operator_never_reacts
 
 - row: AwaitingOperator/MayClear/runs
   when: a PDB without an owner selects the pods of an operator
@@ -407,7 +407,7 @@
     wait for the operator of Manager engine; if the pod stays, read its status: kubectl describe manager.storage.example.dev/engine
     -n shop
   kind: Wait
-  case: 151
+  case: storage_operator_releases_the_node
 
 - row: AwaitingOperator/MayClear/single
   when: a database with one instance
@@ -418,7 +418,7 @@
   remedy: >-
     add a second instance, or accept the downtime and turn off the PDB in the operator's settings
   kind: Other
-  case: 451
+  case: names_a_single_instance_in_advance
 
 - row: AwaitingOperator/MayClear/role
   when: a PDB without an owner selects a pod by its role
@@ -429,7 +429,7 @@
   remedy: >-
     wait for the operator that assigns roles in StatefulSet sql; if the pod stays, look at the log of that operator
   kind: Wait
-  case: 155
+  case: uncordons_when_an_operator_never_reacts
 
 - row: AwaitingOperator/MayClear/answered
   when: the webhook of the operator has denied the eviction
@@ -442,7 +442,7 @@
     wait for the operator of PodSet broker; if the pod stays, read its status: kubectl describe podset.kafka.example.dev/broker -n
     shop
   kind: Wait
-  case: 153
+  case: broker_operator_replaces_pods_one_by_one
   explain: verify
 
 - row: AwaitingOperator/MayClear/timedOut
@@ -456,7 +456,7 @@
     once the operator of Cluster db is repaired, or if it needs more time, raise spec.timeouts.operator to try this node again at once;
     to find out why it did not react, read its status: kubectl describe cluster.silent.example.dev/db -n shop
   kind: Other
-  case: 155
+  case: uncordons_when_an_operator_never_reacts
   explain: otherwise
 
 - row: BudgetSyncFailed/NeverClears
@@ -469,7 +469,7 @@
     delete Job import, or append to matchExpressions of PDB shop/mixed: {key: batch.kubernetes.io/job-name, operator:
     DoesNotExist}, {key: job-name, operator: DoesNotExist}
   kind: EditBudget
-  case: 131
+  case: explains_pods_that_never_clear
 
 - row: BudgetSyncFailed/NeverClears/daemonset
   when: a DaemonSet
@@ -481,7 +481,7 @@
     exclude the pods of DaemonSet agent from the selector of PDB shop/tier, or in PDB shop/tier write
     minAvailable: 1 instead of maxUnavailable: 1
   kind: EditBudget
-  case: 131
+  case: explains_pods_that_never_clear
 
 - row: BudgetSyncFailed/NeverClears/misspelt
   when: an invalid amount
@@ -506,7 +506,7 @@
     PDB shop/web: {key: batch.kubernetes.io/job-name, operator: DoesNotExist}, {key: job-name, operator:
     DoesNotExist}
   kind: EditBudget
-  case: 11
+  case: job_under_max_unavailable_fails_the_budget
 
 - row: BudgetNeverAllows/NeverClears
   budgets: [web]
@@ -515,7 +515,7 @@
     (2 replicas) can have 2 at most.
   remedy: "in PDB shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
   kind: EditBudget
-  case: 3
+  case: leaves_node_alone_when_budget_never_allows
 
 - row: BudgetNeverAllows/NeverClears/minAvailable
   when: minAvailable equals the number of replicas
@@ -525,7 +525,7 @@
     replicas) can have 3 at most.
   remedy: "in PDB shop/web write maxUnavailable: 1 instead of minAvailable: 3, or run at least 4 replicas"
   kind: EditBudget
-  case: 7
+  case: min_available_equal_to_replicas_never_allows
 
 - row: BudgetNeverAllows/NeverClears/neither
   when: the PDB has neither minAvailable nor maxUnavailable
@@ -534,7 +534,7 @@
     PDB shop/empty has neither minAvailable nor maxUnavailable, so it can never allow an eviction.
   remedy: "write maxUnavailable: 1 in PDB shop/empty"
   kind: EditBudget
-  case: 131
+  case: explains_pods_that_never_clear
 
 - row: BudgetNeverAllows/NeverClears/unread
   when: an owner whose scale could not be read
@@ -544,7 +544,7 @@
     whatever the scale.
   remedy: "in PDB shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
   kind: EditBudget
-  case: 206
+  case: judges_budgets_without_permission_to_read_scales
   explain: otherwise
 
 - row: BudgetNeverAllows/MayClear
@@ -558,7 +558,7 @@
     in PDB shop/report write minAvailable: 0 instead of minAvailable: 1 (its only pod is then down while it is
     replaced)
   kind: EditBudget
-  case: 157
+  case: budgets_never_block_finishing_pods_forever
 
 - row: BudgetNeverAllows/MayClear/surplus
   when: its owner is scaling down
@@ -569,7 +569,7 @@
     pod.
   remedy: "in PDB shop/db write maxUnavailable: 1 instead of maxUnavailable: 0; also repair db-1 on node-a and db-2 on node-a"
   kind: EditBudget
-  case: 139
+  case: explains_a_scale_down_behind_a_broken_pod
 
 - row: BudgetCountsNone/NeverClears
   budgets: [lone]
@@ -578,7 +578,7 @@
     have no controller (lone).
   remedy: "in PDB shop/lone write minAvailable: 0 instead of maxUnavailable: 1"
   kind: EditBudget
-  case: 131
+  case: explains_pods_that_never_clear
   explain: otherwise
 
 - row: BudgetCountsNone/MayClear
@@ -591,7 +591,7 @@
     wait until the pod has finished, with a longer timeout if needed; otherwise
     in PDB shop/task write minAvailable: 0 instead of maxUnavailable: 1
   kind: EditBudget
-  case: 157
+  case: budgets_never_block_finishing_pods_forever
   explain: otherwise
 
 - row: OwnerScalingDown/WillClear
@@ -602,7 +602,7 @@
     from 2 to 1 pod, and deletes the others itself.
   remedy: "nothing to change: wait until ReplicaSet web-‹6c9d7f8b54› of Deployment web has scaled down"
   kind: Wait
-  case: 28
+  case: reports_a_stale_budget
 
 - row: OwnerScalingDown/MayClear/idle
   when: the controller deletes no pod
@@ -613,7 +613,7 @@
     from 2 to 1 pod, but has deleted none since at least ‹2026-12-01T10:00:00Z›.
   remedy: check that kube-controller-manager runs
   kind: Other
-  case: 28
+  case: reports_a_stale_budget
   explain: otherwise
 
 - row: OwnerScalingDown/MayClear
@@ -625,7 +625,7 @@
     Ready since ‹2026-12-01T10:00:00Z›).
   remedy: "repair web-1 on node-a: kubectl describe pod/web-1 -n shop"
   kind: Other
-  case: 139
+  case: explains_a_scale_down_behind_a_broken_pod
 
 - row: BudgetStale/MayClear
   budgets: [web]
@@ -636,7 +636,7 @@
     check that kube-controller-manager runs and is not overloaded, and have the PDB computed again: kubectl annotate
     pdb/web -n shop checked=‹4711› --overwrite
   kind: Other
-  case: 28
+  case: reports_a_stale_budget
   explain: otherwise
 
 - row: BudgetShrunk/MayClear
@@ -649,7 +649,7 @@
   remedy: >-
     scale Deployment ‹one› to 0 if it is not needed, or find out why it creates no pod: kubectl describe deployment/‹one› -n shop
   kind: Other
-  case: 110
+  case: does_not_trust_a_shrunk_budget
   explain: otherwise
 
 - row: ReplacementMissing/MayClear
@@ -662,7 +662,7 @@
   remedy: >-
     raise ResourceQuota shop/full, or free some of it, so that Deployment web can create pods
   kind: Other
-  case: 132
+  case: quotes_why_replacements_are_missing
 
 - row: ReplacementMissing/MayClear/order
   when: a StatefulSet waits for one of its pods
@@ -673,7 +673,7 @@
     and waits for db-0 on node-b (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T09:59:30Z›).
   remedy: "repair db-0 on node-b: kubectl describe pod/db-0 -n shop"
   kind: Other
-  case: 204
+  case: explains_a_stateful_set_behind_a_broken_pod
   explain: otherwise
 
 - row: ReplacementPending/MayClear
@@ -686,7 +686,7 @@
     give web-‹6c9d7f8b54-x2k1p› a node: add one that fits, uncordon one that no plan drains, or relax the pod's
     affinity, topology spread, selector or requests
   kind: Other
-  case: 133
+  case: quotes_why_replacements_are_pending
 
 - row: ReplacementPending/MayClear/preflight
   when: a preflight finds no free capacity
@@ -698,7 +698,7 @@
     add or uncordon a node that fits these pods, or let PDB shop/db allow 2 unavailable pods; if an autoscaler adds a node,
     the plan succeeds
   kind: Other
-  case: 341
+  case: other_pods_wait_until_a_budget_has_found_room
   explain: otherwise
 
 - row: ReplacementPending/NeverClears
@@ -710,7 +710,7 @@
   remedy: >-
     let PDB shop/db allow 2 unavailable pods, or move these pods to other nodes
   kind: EditBudget
-  case: 340
+  case: leaves_a_node_alone_whose_pods_fit_no_other
   explain: otherwise
 
 - row: BudgetUnhealthy/MayClear
@@ -723,7 +723,7 @@
     repair web-‹6c9d7f8b54-x2k1p› on node-a and web-‹6c9d7f8b54-z7m4q› on node-a: kubectl describe
     pod/web-‹6c9d7f8b54-x2k1p› -n shop
   kind: Other
-  case: 8
+  case: unready_pods_block_a_budget
 
 - row: BudgetUnhealthy/MayClear/itself
   when: a pod that is itself unready
@@ -737,7 +737,7 @@
     repair web-‹6c9d7f8b54-z7m4q› on node-a and web-‹6c9d7f8b54-x2k1p› on node-a, or set unhealthyPodEvictionPolicy:
     AlwaysAllow in PDB shop/web: kubectl describe pod/web-‹6c9d7f8b54-z7m4q› -n shop
   kind: Other
-  case: 8
+  case: unready_pods_block_a_budget
 
 - row: BudgetExhausted/WillClear
   budgets: [web]
@@ -748,7 +748,7 @@
     nothing to change: wait until the replacements are Ready; to drain faster, let PDB shop/web allow more evictions
     at once
   kind: Wait
-  case: 136
+  case: explains_waits_for_slow_replacements
 
 - row: BudgetExhausted/MayClear
   when: the kubelet of a StatefulSet's pod is silent
@@ -761,7 +761,7 @@
     node.kubernetes.io/out-of-service: kubectl taint node node-a
     node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
   kind: Other
-  case: 84
+  case: waits_for_pod_gc_on_a_dead_node
 
 - row: BudgetExhausted/MayClear/finalizer
   when: finalizers keep a StatefulSet's pod
@@ -773,7 +773,7 @@
     find out why the controller of finalizer example.com/hold does not remove it; if its work is done, remove it from
     metadata.finalizers of pod shop/web-0
   kind: Other
-  case: 140
+  case: explains_a_stateful_set_pod_with_a_finalizer
 
 - row: BudgetExhausted/MayClear/overdue
   when: a StatefulSet's pod is overdue
@@ -784,7 +784,7 @@
   remedy: >-
     check the kubelet and the container runtime of node-a: the containers of web-0 do not end
   kind: Other
-  case: 205
+  case: explains_a_stateful_set_pod_that_does_not_end
 
 - row: BudgetExhausted/MayClear/creating
   when: the containers of a replacement are not created
@@ -808,7 +808,7 @@
     Store kv, or with --from add the object and its CustomResourceDefinition: only the scale shows whether PDB
     shop/web can ever allow an eviction
   kind: Other
-  case: 206
+  case: judges_budgets_without_permission_to_read_scales
   explain: otherwise
 
 - row: BudgetExhausted/MayClear/perhaps
@@ -822,7 +822,7 @@
     check that Job ‹left› replaces its pods; if not, in PDB shop/jobs write minAvailable: 0 instead of minAvailable:
     1
   kind: Other
-  case: 138
+  case: explains_a_budget_over_jobs
 
 - row: BudgetRefused/MayClear
   when: too many unconfirmed evictions
@@ -833,7 +833,7 @@
   remedy: >-
     check that kube-controller-manager runs: its disruption controller corrects the PDB's status
   kind: Other
-  case: 28
+  case: reports_a_stale_budget
 
 - row: BudgetRefused/MayClear/negative
   when: disruptionsAllowed is below 0
@@ -855,7 +855,7 @@
     nothing to change: wait for the replacement; to evict more pods at once, write a PDB for the pods of Deployment
     free
   kind: Wait
-  case: 136
+  case: explains_waits_for_slow_replacements
   explain: otherwise
 
 - row: AwaitingReplacement/MayClear
@@ -878,7 +878,7 @@
   remedy: >-
     nothing to change: wait for the replacement
   kind: Wait
-  case: 351
+  case: a_starting_replacement_holds_back_only_its_owner
   explain: otherwise
 
 - row: AwaitingReplacement/MayClear/fastest
@@ -891,7 +891,7 @@
   remedy: >-
     repair web-‹6c9d7f8b54-x2k1p› on node-spare: kubectl describe pod/web-‹6c9d7f8b54-x2k1p› -n shop
   kind: Other
-  case: 351
+  case: a_starting_replacement_holds_back_only_its_owner
   explain: otherwise
 
 - row: ReturnsToNode/NeverClears
@@ -902,7 +902,7 @@
     remove that toleration from Deployment agent, or let it run on another node; if the pod belongs to its node, write a
     rule with action Skip in spec.pods.rules
   kind: Other
-  case: 83
+  case: leaves_a_pod_that_would_return
 
 - row: ReturnsToNode/NeverClears/controller
   when: the controller's own pod
@@ -913,7 +913,7 @@
     add or uncordon a node for the controller, or run two replicas on different nodes; to leave the pod where it is,
     write a rule with action Skip in spec.pods.rules
   kind: Other
-  case: 88
+  case: does_not_evict_itself_without_another_node
   explain: otherwise
 
 - row: ReturnsToNode/MayClear
@@ -925,7 +925,7 @@
     remove that toleration from Deployment web; if the pod belongs to its node, write a rule with action Skip in
     spec.pods.rules
   kind: Other
-  case: 111
+  case: stops_evicting_pods_that_return
   explain: otherwise
 
 - row: FinalizerHolds/MayClear
@@ -935,7 +935,7 @@
     find out why the controller of finalizer e2e.drainplan.dev/hold does not remove it; if its work is done, remove it
     from metadata.finalizers of pod shop/web-‹6c9d7f8b54-x2k1p›
   kind: Other
-  case: 14
+  case: finalizer_blocks_a_node_until_its_deadline
 
 - row: KubeletUnreachable/MayClear
   message: >-
@@ -946,7 +946,7 @@
     node.kubernetes.io/out-of-service: kubectl taint node node-a
     node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
   kind: Other
-  case: 84
+  case: waits_for_pod_gc_on_a_dead_node
 
 - row: KubeletUnreachable/WillClear
   when: the node is tainted as out of service
@@ -957,7 +957,7 @@
   remedy: >-
     nothing to change: wait for the pod garbage collection; if it takes longer, check that kube-controller-manager runs
   kind: Wait
-  case: 84
+  case: waits_for_pod_gc_on_a_dead_node
   explain: unasked
 
 - row: Terminating/WillClear
@@ -966,7 +966,7 @@
   remedy: >-
     nothing to change: wait until its containers have ended
   kind: Wait
-  case: 85
+  case: explains_pods_of_a_deleted_node
 
 - row: TerminatingOverdue/MayClear
   message: >-
@@ -975,7 +975,7 @@
   remedy: >-
     check the kubelet and the container runtime of node-a: the containers of web-‹6c9d7f8b54-x2k1p› do not end
   kind: Other
-  case: 203
+  case: reports_overdue_termination
 
 - row: NamespaceTerminating/WillClear
   message: >-
@@ -984,7 +984,7 @@
   remedy: >-
     nothing to change: wait until namespace shop is gone
   kind: Wait
-  case: 135
+  case: explains_a_terminating_namespace
 
 - row: NamespaceTerminating/MayClear
   when: the namespace controller reports a problem
@@ -995,7 +995,7 @@
   remedy: >-
     ask the team that runs ValidatingAdmissionPolicy shop to allow the deletion of namespace shop
   kind: Other
-  case: 135
+  case: explains_a_terminating_namespace
 
 - row: AdmissionDenied/MayClear
   when: a ValidatingAdmissionPolicy
@@ -1005,7 +1005,7 @@
   remedy: >-
     ask the team that runs ValidatingAdmissionPolicy shop to move this pod, or to allow its eviction
   kind: Other
-  case: 134
+  case: explains_denied_evictions
   explain: verify
 
 - row: AdmissionDenied/MayClear/webhook
@@ -1016,7 +1016,7 @@
   remedy: >-
     ask the team that runs webhook guard.example.dev to move this pod, or to allow its eviction
   kind: Other
-  case: 134
+  case: explains_denied_evictions
   explain: verify
 
 - row: AdmissionUnavailable/MayClear
@@ -1027,7 +1027,7 @@
   remedy: >-
     repair the service of webhook guard.example.dev, or set failurePolicy: Ignore in its configuration
   kind: Other
-  case: 134
+  case: explains_denied_evictions
   explain: verify
 
 - row: ApiThrottled/WillClear
@@ -1036,7 +1036,7 @@
   remedy: >-
     nothing to change: drainplan tries again; if it lasts, check the load of the API server
   kind: Wait
-  case: 137
+  case: explains_a_throttling_server
   explain: otherwise
 
 - row: ServerError/MayClear
@@ -1047,5 +1047,5 @@
   remedy: >-
     look for this error in the log of the API server
   kind: Other
-  case: 134
+  case: explains_denied_evictions
   explain: verify

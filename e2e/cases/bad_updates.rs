@@ -13,14 +13,14 @@ use super::support::{TIMEOUT, apply_change, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(480, a_rollback_returns_one_node_until_a_person_accepts),
+        shared!(a_rollback_returns_one_node_until_a_person_accepts),
         // Its taint would tell the previews of other cases of an autoscaler.
-        alone!(481, two_lost_nodes_stop_the_plan_until_a_person_accepts),
+        alone!(two_lost_nodes_stop_the_plan_until_a_person_accepts),
         // The size of the cluster decides how many nodes are cordoned, and `status` also sees the nodes that earlier cases have left.
-        own!(482, one_retry_ends_the_stop_after_a_power_cut),
-        shared!(510, retry_names_the_plan_in_which_the_node_has_failed),
+        own!(one_retry_ends_the_stop_after_a_power_cut),
+        shared!(retry_names_the_plan_in_which_the_node_has_failed),
         // A dead node would hold the plans of other cases.
-        alone!(511, retry_waits_until_a_dead_node_is_repaired),
+        alone!(retry_waits_until_a_dead_node_is_repaired),
     ]
 }
 

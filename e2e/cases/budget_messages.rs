@@ -11,12 +11,12 @@ use super::support::{TIMEOUT, blocked_plan, idles, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(130, explains_pods_that_may_finish),
-        shared!(131, explains_pods_that_never_clear),
-        shared!(132, quotes_why_replacements_are_missing),
-        shared!(133, quotes_why_replacements_are_pending),
-        shared!(136, explains_waits_for_slow_replacements),
-        shared!(138, explains_a_budget_over_jobs),
+        shared!(explains_pods_that_may_finish),
+        shared!(explains_pods_that_never_clear),
+        shared!(quotes_why_replacements_are_missing),
+        shared!(quotes_why_replacements_are_pending),
+        shared!(explains_waits_for_slow_replacements),
+        shared!(explains_a_budget_over_jobs),
     ]
 }
 

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::case::{Case, shared};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(580, kubectl_warns_of_a_budget_that_allows_nothing)]
+    vec![shared!(kubectl_warns_of_a_budget_that_allows_nothing)]
 }
 
 /// Whether `kubectl apply` of a PDB with these changes prints the warning.

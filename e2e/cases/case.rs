@@ -1,4 +1,4 @@
-//! A case: one numbered test of the shipped programs, in its own namespace and on its own nodes.
+//! A case: one test of the shipped programs, in its own namespace and on its own nodes.
 
 use std::panic::AssertUnwindSafe;
 use std::time::Duration;
@@ -17,7 +17,6 @@ const SLOW_TIMEOUT: Duration = Duration::from_mins(30);
 
 /// One end-to-end case.
 pub struct Case {
-    pub number: u16,
     pub name: &'static str,
     pub need: Need,
     /// Whether the case runs with --slow only.
@@ -28,28 +27,22 @@ pub struct Case {
 }
 
 impl Case {
-    /// Returns the name of the test, such as `e2e_03_budget_that_never_allows`.
-    fn title(&self) -> String {
-        format!("e2e_{:02}_{}", self.number, self.name)
-    }
-
-    pub fn into_test(self) -> Test {
-        let (title, need, slow) = (self.title(), self.need, self.slow);
-        Test { group: "cases", slow, ..Test::new(title, need, |seat| Box::pin(self.run_on(seat))) }
+    /// The names of the case's namespace and nodes begin with `prefix`.
+    pub fn into_test(self, prefix: String) -> Test {
+        let (name, need, slow) = (self.name, self.need, self.slow);
+        Test { group: "cases", slow, ..Test::new(name, need, |seat| Box::pin(self.run_on(seat, prefix))) }
     }
 
     /// Runs the case until its timeout. The error of a failed case shows its objects and the logs.
-    async fn run_on(self, seat: &Seat) -> Result<()> {
-        let env =
-            CaseEnv::new(seat.installation_with(self.options).await?, &format!("e2e-{:02}", self.number))
-                .await?;
+    async fn run_on(self, seat: &Seat, prefix: String) -> Result<()> {
+        let env = CaseEnv::new(seat.installation_with(self.options).await?, &prefix).await?;
         let limit = if self.slow { SLOW_TIMEOUT } else { TIMEOUT };
         let whole = async {
             (self.run)(env.clone()).await?;
             if self.need == Need::Own { Ok(()) } else { env.nodes_are_released().await }
         };
         let result = match timeout(limit, AssertUnwindSafe(whole).catch_unwind()).await {
-            Ok(Ok(result)) => result.and_then(|()| env.ensure_all_compared(self.number)),
+            Ok(Ok(result)) => result.and_then(|()| env.ensure_all_compared(self.name)),
             Ok(Err(_)) => Err(anyhow!("the case panicked")),
             Err(_) => Err(anyhow!("the case did not end within {} s", limit.as_secs())),
         };
@@ -61,9 +54,8 @@ impl Case {
 }
 
 macro_rules! case {
-    ($number:literal, $name:ident, $need:ident, $slow:literal) => {
+    ($name:ident, $need:ident, $slow:literal) => {
         crate::cases::case::Case {
-            number: $number,
             name: stringify!($name),
             need: harness::schedule::Need::$need,
             slow: $slow,
@@ -75,29 +67,29 @@ macro_rules! case {
 
 /// A case that shares its control plane with others.
 macro_rules! shared {
-    ($number:literal, $name:ident) => {
-        crate::cases::case::case!($number, $name, Shared, false)
+    ($name:ident) => {
+        crate::cases::case::case!($name, Shared, false)
     };
 }
 
 /// A case that would disturb other cases, but leaves its control plane in working order.
 macro_rules! alone {
-    ($number:literal, $name:ident) => {
-        crate::cases::case::case!($number, $name, Alone, false)
+    ($name:ident) => {
+        crate::cases::case::case!($name, Alone, false)
     };
 }
 
 /// A case with a new control plane of its own.
 macro_rules! own {
-    ($number:literal, $name:ident) => {
-        crate::cases::case::case!($number, $name, Own, false)
+    ($name:ident) => {
+        crate::cases::case::case!($name, Own, false)
     };
 }
 
 /// A case of `make test-slow`, with a control plane of its own.
 macro_rules! slow {
-    ($number:literal, $name:ident) => {
-        crate::cases::case::case!($number, $name, Own, true)
+    ($name:ident) => {
+        crate::cases::case::case!($name, Own, true)
     };
 }
 

@@ -20,13 +20,13 @@ use super::support::{TIMEOUT, over, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(360, a_check_on_objects_holds_the_next_node),
-        own!(361, ready_checks_tell_healthy_from_unhealthy),
-        alone!(362, a_bad_expression_stops_only_its_check),
-        slow!(366, a_check_refuses_ten_thousand_objects),
-        shared!(380, an_expression_passes_only_if_the_api_server_agrees),
-        shared!(381, a_comparison_of_different_types_holds_the_plan),
-        shared!(513, a_misspelt_or_hidden_field_makes_a_check_invalid),
+        shared!(a_check_on_objects_holds_the_next_node),
+        own!(ready_checks_tell_healthy_from_unhealthy),
+        alone!(a_bad_expression_stops_only_its_check),
+        slow!(a_check_refuses_ten_thousand_objects),
+        shared!(an_expression_passes_only_if_the_api_server_agrees),
+        shared!(a_comparison_of_different_types_holds_the_plan),
+        shared!(a_misspelt_or_hidden_field_makes_a_check_invalid),
     ]
 }
 

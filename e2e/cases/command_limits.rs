@@ -22,12 +22,12 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(250, drain_stays_with_its_cluster_after_a_401),
-        shared!(251, running_drain_keeps_its_nodes),
-        own!(252, odd_names_reach_no_other_object),
-        shared!(254, labels_of_a_tenant_veto_no_drain),
+        shared!(drain_stays_with_its_cluster_after_a_401),
+        shared!(running_drain_keeps_its_nodes),
+        own!(odd_names_reach_no_other_object),
+        shared!(labels_of_a_tenant_veto_no_drain),
         // It needs user namespaces.
-        slow!(253, pod_uses_its_service_account_only_without_a_kubeconfig),
+        slow!(pod_uses_its_service_account_only_without_a_kubeconfig),
     ]
 }
 
@@ -171,7 +171,7 @@ async fn running_drain_keeps_its_nodes(env: CaseEnv) -> Result<()> {
         loop {
             let said = std::fs::read_to_string(&log)?;
             ensure!(holder().await? == before, "with {variable}={value} it has taken the node: {said}");
-            if said.contains("held by `kubectl drainplan drain` of alice@") {
+            if said.contains("reserved by `kubectl drainplan drain` of alice@") {
                 break;
             }
             ensure!(Instant::now() < deadline, "it does not say who holds the node: {said}");

@@ -17,7 +17,7 @@ use super::prometheus::start_prometheus;
 use super::support::{TIMEOUT, apply_change};
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(367, the_dashboard_answers_for_a_good_and_a_bad_night)]
+    vec![own!(the_dashboard_answers_for_a_good_and_a_bad_night)]
 }
 
 /// The queries of the dashboard, by the title of their panel and their letter.

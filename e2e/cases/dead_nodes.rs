@@ -13,7 +13,7 @@ use super::paste::paste;
 use super::support::{TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(84, waits_for_pod_gc_on_a_dead_node), shared!(85, explains_pods_of_a_deleted_node)]
+    vec![shared!(waits_for_pod_gc_on_a_dead_node), shared!(explains_pods_of_a_deleted_node)]
 }
 
 /// Creates a StatefulSet of two pods on nodes a and b under a budget that allows one eviction, and a third node.

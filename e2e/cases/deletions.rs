@@ -19,11 +19,11 @@ const GATE: &str = "example.com/in-sync";
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(240, deletes_pods_at_the_deadline_where_allowed),
-        alone!(241, deletes_nothing_without_the_component),
-        shared!(243, restarts_the_members_of_a_stateful_set_one_at_a_time),
-        shared!(244, spares_a_quorum_and_evicts_the_held_pods_at_the_deadline),
-        alone!(248, the_component_may_only_mark_pods),
+        shared!(deletes_pods_at_the_deadline_where_allowed),
+        alone!(deletes_nothing_without_the_component),
+        shared!(restarts_the_members_of_a_stateful_set_one_at_a_time),
+        shared!(spares_a_quorum_and_evicts_the_held_pods_at_the_deadline),
+        alone!(the_component_may_only_mark_pods),
     ]
 }
 

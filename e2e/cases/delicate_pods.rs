@@ -20,11 +20,11 @@ use super::surge::{deployments, install, settled};
 pub fn cases() -> Vec<Case> {
     vec![
         // Its webhook holds back the pods of all namespaces.
-        own!(325, no_pod_is_created_while_its_webhook_is_away),
-        shared!(326, evicts_only_data_that_is_marked_safe),
-        shared!(327, names_jobs_that_an_eviction_ends),
-        shared!(328, moves_singletons_when_they_are_available),
-        shared!(330, keeps_a_singleton_whose_move_has_failed),
+        own!(no_pod_is_created_while_its_webhook_is_away),
+        shared!(evicts_only_data_that_is_marked_safe),
+        shared!(names_jobs_that_an_eviction_ends),
+        shared!(moves_singletons_when_they_are_available),
+        shared!(keeps_a_singleton_whose_move_has_failed),
     ]
 }
 

@@ -25,17 +25,17 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(181, killed_drain_leaves_only_its_cordon),
-        shared!(182, commands_and_a_plan_share_nodes),
-        shared!(183, drains_with_the_permissions_of_kubectl_drain),
-        shared!(184, interrupted_drain_says_what_is_left),
-        shared!(185, doctor_corrects_budgets),
-        shared!(514, doctor_spares_an_only_pod),
-        shared!(186, forecast_refuses_what_the_server_refuses),
-        shared!(187, drain_ends_when_the_server_is_silent),
-        shared!(385, reads_nulls_as_kubectl_apply_does),
-        shared!(483, drain_fails_if_its_cordon_is_denied),
-        slow!(208, drains_300_nodes_by_selector),
+        shared!(killed_drain_leaves_only_its_cordon),
+        shared!(commands_and_a_plan_share_nodes),
+        shared!(drains_with_the_permissions_of_kubectl_drain),
+        shared!(interrupted_drain_says_what_is_left),
+        shared!(doctor_corrects_budgets),
+        shared!(doctor_spares_an_only_pod),
+        shared!(forecast_refuses_what_the_server_refuses),
+        shared!(drain_ends_when_the_server_is_silent),
+        shared!(reads_nulls_as_kubectl_apply_does),
+        shared!(drain_fails_if_its_cordon_is_denied),
+        slow!(drains_300_nodes_by_selector),
     ]
 }
 

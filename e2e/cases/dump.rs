@@ -20,7 +20,7 @@ const PASSWORD: &str = "hunter2";
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(550, a_dump_has_no_password_and_gives_the_same_answers)]
+    vec![own!(a_dump_has_no_password_and_gives_the_same_answers)]
 }
 
 /// Pods and workloads have a password in each place that can have one. The dump has none, and each command answers from it as from

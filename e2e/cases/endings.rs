@@ -11,7 +11,7 @@ use super::case::{Case, shared};
 use super::support::{TIMEOUT, apply_change, over, report};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(21, other_nodes_are_drained_beside_a_stuck_one), shared!(22, evicts_nothing_while_suspended)]
+    vec![shared!(other_nodes_are_drained_beside_a_stuck_one), shared!(evicts_nothing_while_suspended)]
 }
 
 /// One of four nodes cannot be drained: the others are done, and the plan fails with a list.

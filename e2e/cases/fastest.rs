@@ -13,14 +13,14 @@ use super::support::{TIMEOUT, over, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(350, takes_only_the_nodes_that_the_cluster_can_spare),
-        shared!(351, a_starting_replacement_holds_back_only_its_owner),
+        shared!(takes_only_the_nodes_that_the_cluster_can_spare),
+        shared!(a_starting_replacement_holds_back_only_its_owner),
         // Such pods hold back the plans of other cases too.
-        alone!(393, nodes_with_resource_claims_go_one_at_a_time),
-        own!(446, free_devices_let_nodes_go_together),
-        own!(447, a_second_profile_widens_the_plan_until_a_pod_finds_no_node),
-        alone!(394, two_plans_take_turns_with_devices),
-        alone!(395, volumes_stay_below_attach_limits),
+        alone!(nodes_with_resource_claims_go_one_at_a_time),
+        own!(free_devices_let_nodes_go_together),
+        own!(a_second_profile_widens_the_plan_until_a_pod_finds_no_node),
+        alone!(two_plans_take_turns_with_devices),
+        alone!(volumes_stay_below_attach_limits),
     ]
 }
 
@@ -307,7 +307,7 @@ async fn a_second_profile_widens_the_plan_until_a_pod_finds_no_node(env: CaseEnv
 async fn two_plans_take_turns_with_devices(env: CaseEnv) -> Result<()> {
     ensure!(
         minor_version(&env).await? >= 36,
-        "this case needs Kubernetes 1.36, which takes extended resources from devices: run make testbed-newest"
+        "this case needs Kubernetes 1.36, which takes extended resources from devices: run TESTBED_K8S=newest e2e/testbed build"
     );
     let nodes = env.nodes(["a", "b"], 110).await?;
     let gpu = json!({format!("deviceclass.resource.kubernetes.io/{}", env.name): 1});

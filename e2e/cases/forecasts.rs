@@ -18,9 +18,9 @@ const MEMORY_CAP: &str = "--data=536870912";
 
 pub fn cases() -> Vec<Case> {
     vec![
-        own!(270, drains_beside_a_deployment_with_millions_of_replicas),
-        own!(271, writes_no_status_that_changes_nothing),
-        own!(410, a_plan_by_name_says_what_the_fastest_order_saves),
+        own!(drains_beside_a_deployment_with_millions_of_replicas),
+        own!(writes_no_status_that_changes_nothing),
+        own!(a_plan_by_name_says_what_the_fastest_order_saves),
     ]
 }
 

@@ -15,11 +15,11 @@ use super::support::{TIMEOUT, idles, over, report, says, without_room};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(110, does_not_trust_a_shrunk_budget),
-        shared!(111, stops_evicting_pods_that_return),
-        shared!(112, waits_for_replacements_before_the_next_node),
-        alone!(114, unhealthy_nodes_stop_a_plan),
-        shared!(400, says_what_the_next_node_waits_for),
+        shared!(does_not_trust_a_shrunk_budget),
+        shared!(stops_evicting_pods_that_return),
+        shared!(waits_for_replacements_before_the_next_node),
+        alone!(unhealthy_nodes_stop_a_plan),
+        shared!(says_what_the_next_node_waits_for),
     ]
 }
 

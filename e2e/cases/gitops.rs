@@ -10,7 +10,7 @@ use super::case::{Case, shared};
 use super::support::{TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(86, kubectl_wait_sees_ready_and_stalled), shared!(87, applies_a_changed_spec_while_running)]
+    vec![shared!(kubectl_wait_sees_ready_and_stalled), shared!(applies_a_changed_spec_while_running)]
 }
 
 /// `kubectl wait` returns for Ready when a plan completes, and for Stalled when it needs a person.

@@ -16,10 +16,10 @@ use super::support::{TIMEOUT, over, report, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        own!(364, each_job_runs_once_whatever_crashes),
-        own!(365, a_job_that_goes_wrong_says_why),
-        own!(571, a_deadline_kills_no_job_that_has_started),
-        own!(401, jobs_are_judged_by_their_result),
+        own!(each_job_runs_once_whatever_crashes),
+        own!(a_job_that_goes_wrong_says_why),
+        own!(a_deadline_kills_no_job_that_has_started),
+        own!(jobs_are_judged_by_their_result),
     ]
 }
 

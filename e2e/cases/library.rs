@@ -11,7 +11,7 @@ use super::case::{Case, own};
 use super::support::TIMEOUT;
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(470, the_example_of_the_api_drains_a_node)]
+    vec![own!(the_example_of_the_api_drains_a_node)]
 }
 
 /// The program in the documentation of `api` counts the evictions, and fails for an unknown node.

@@ -11,9 +11,9 @@ use super::support::{TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(540, keeps_pods_with_their_host_data),
-        alone!(541, leaves_the_last_node_to_the_pods),
-        shared!(542, one_paste_frees_the_workloads_of_today),
+        shared!(keeps_pods_with_their_host_data),
+        alone!(leaves_the_last_node_to_the_pods),
+        shared!(one_paste_frees_the_workloads_of_today),
     ]
 }
 

@@ -19,17 +19,17 @@ use super::windows::from_now;
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(300, crashing_node_pod_stops_the_plan_at_one_node),
-        shared!(301, deleted_node_object_keeps_its_slot),
-        shared!(302, dead_machine_is_named_and_the_others_are_patched),
-        shared!(303, next_run_waits_for_a_node_that_is_not_back),
-        shared!(304, autoscalers_are_kept_away_only_during_maintenance),
-        shared!(305, node_leaves_load_balancers_before_it_is_handed_over),
-        shared!(453, node_leaves_a_local_load_balancer_before_its_pod),
-        shared!(306, budget_over_a_daemon_set_holds),
-        shared!(307, others_wait_until_the_canary_has_stayed_well),
-        shared!(308, next_node_waits_for_min_ready_seconds),
-        shared!(309, node_pod_gets_the_evicted_pod_that_it_needs),
+        shared!(crashing_node_pod_stops_the_plan_at_one_node),
+        shared!(deleted_node_object_keeps_its_slot),
+        shared!(dead_machine_is_named_and_the_others_are_patched),
+        shared!(next_run_waits_for_a_node_that_is_not_back),
+        shared!(autoscalers_are_kept_away_only_during_maintenance),
+        shared!(node_leaves_load_balancers_before_it_is_handed_over),
+        shared!(node_leaves_a_local_load_balancer_before_its_pod),
+        shared!(budget_over_a_daemon_set_holds),
+        shared!(others_wait_until_the_canary_has_stayed_well),
+        shared!(next_node_waits_for_min_ready_seconds),
+        shared!(node_pod_gets_the_evicted_pod_that_it_needs),
     ]
 }
 

@@ -19,17 +19,17 @@ use super::windows::from_now;
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(90, annotation_ends_maintenance),
-        alone!(91, detects_a_reboot_from_before_its_start),
-        shared!(92, leaves_an_unready_node_cordoned_after_maintenance),
-        shared!(93, upgrade_and_deletion_end_maintenance),
-        shared!(94, deleted_plan_leaves_unreleased_nodes_cordoned),
-        shared!(95, sample_script_releases_nodes),
-        shared!(96, sample_daemon_set_runs_on_nodes_in_maintenance),
-        shared!(97, waits_for_detached_volumes),
-        shared!(98, kubectl_wait_sees_failed_maintenance),
-        shared!(99, exclusion_and_suspension_do_not_end_maintenance),
-        shared!(448, commands_say_that_a_deletion_waits_for_the_reboot),
+        shared!(annotation_ends_maintenance),
+        alone!(detects_a_reboot_from_before_its_start),
+        shared!(leaves_an_unready_node_cordoned_after_maintenance),
+        shared!(upgrade_and_deletion_end_maintenance),
+        shared!(deleted_plan_leaves_unreleased_nodes_cordoned),
+        shared!(sample_script_releases_nodes),
+        shared!(sample_daemon_set_runs_on_nodes_in_maintenance),
+        shared!(waits_for_detached_volumes),
+        shared!(kubectl_wait_sees_failed_maintenance),
+        shared!(exclusion_and_suspension_do_not_end_maintenance),
+        shared!(commands_say_that_a_deletion_waits_for_the_reboot),
     ]
 }
 

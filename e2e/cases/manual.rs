@@ -10,7 +10,7 @@ use super::case::{Case, shared};
 use super::spellings::plan;
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(420, accepts_each_example_of_the_manual)]
+    vec![shared!(accepts_each_example_of_the_manual)]
 }
 
 /// A page with one valid example, and with mistakes in the blocks at lines 4, 7 and 14.

@@ -14,7 +14,7 @@ use super::case::{Case, own, shared};
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(120, metrics_follow_a_blocked_drain), own!(388, renews_the_event_of_a_blocking_budget)]
+    vec![shared!(metrics_follow_a_blocked_drain), own!(renews_the_event_of_a_blocking_budget)]
 }
 
 /// Returns the value of a series, if it exists.

@@ -12,9 +12,9 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(340, leaves_a_node_alone_whose_pods_fit_no_other),
-        shared!(341, other_pods_wait_until_a_budget_has_found_room),
-        alone!(342, forecasts_a_surge_and_a_maintenance_in_progress),
+        shared!(leaves_a_node_alone_whose_pods_fit_no_other),
+        shared!(other_pods_wait_until_a_budget_has_found_room),
+        alone!(forecasts_a_surge_and_a_maintenance_in_progress),
     ]
 }
 

@@ -80,7 +80,7 @@ use case::Case;
 
 use crate::runner::Test;
 
-/// Returns all cases, by number.
+/// Returns all cases.
 pub fn tests() -> Result<Vec<Test>> {
     let themes = [
         server_refusals::cases(),
@@ -153,9 +153,9 @@ pub fn tests() -> Result<Vec<Test>> {
         notifications::cases(),
     ];
     let mut all: Vec<Case> = themes.into_iter().flatten().collect();
-    all.sort_by_key(|case| case.number);
-    if let Some([first, second]) = all.array_windows().find(|[first, second]| first.number == second.number) {
-        bail!("{} and {} have the number {}", first.name, second.name, first.number);
+    all.sort_by_key(|case| case.name);
+    if let Some([case, _]) = all.array_windows().find(|[first, second]| first.name == second.name) {
+        bail!("two cases have the name {}", case.name);
     }
-    Ok(all.into_iter().map(Case::into_test).collect())
+    Ok(all.into_iter().enumerate().map(|(place, case)| case.into_test(format!("e2e-{place:03}"))).collect())
 }

@@ -33,19 +33,19 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        own!(159, overlaps_evictions_behind_a_slow_webhook),
-        own!(160, drains_with_a_dead_webhook_on_evictions),
-        own!(161, drains_with_a_slow_webhook_on_every_write),
-        own!(162, drains_with_a_dead_webhook_on_every_write),
-        own!(163, recovers_from_silent_connections),
-        own!(164, suspension_works_with_silent_connections),
-        own!(165, recovers_from_unanswered_requests),
-        own!(166, recovers_from_an_etcd_restore),
-        own!(167, waits_for_the_server_at_start),
-        own!(168, uses_the_same_proxy_as_kubectl),
-        own!(390, plan_evicts_nothing_until_its_watches_are_current),
-        own!(391, drain_evicts_nothing_until_its_watches_are_current),
-        own!(392, catches_up_with_many_objects_without_a_list),
+        own!(overlaps_evictions_behind_a_slow_webhook),
+        own!(drains_with_a_dead_webhook_on_evictions),
+        own!(drains_with_a_slow_webhook_on_every_write),
+        own!(drains_with_a_dead_webhook_on_every_write),
+        own!(recovers_from_silent_connections),
+        own!(suspension_works_with_silent_connections),
+        own!(recovers_from_unanswered_requests),
+        own!(recovers_from_an_etcd_restore),
+        own!(waits_for_the_server_at_start),
+        own!(uses_the_same_proxy_as_kubectl),
+        own!(plan_evicts_nothing_until_its_watches_are_current),
+        own!(drain_evicts_nothing_until_its_watches_are_current),
+        own!(catches_up_with_many_objects_without_a_list),
     ]
 }
 

@@ -14,9 +14,9 @@ use super::support::{TIMEOUT, over, report, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(372, creates_a_plan_and_retries_its_failed_nodes),
-        shared!(386, watch_of_a_deleted_plan_exits_with_3),
-        shared!(387, warns_of_a_spec_that_means_something_else),
+        shared!(creates_a_plan_and_retries_its_failed_nodes),
+        shared!(watch_of_a_deleted_plan_exits_with_3),
+        shared!(warns_of_a_spec_that_means_something_else),
     ]
 }
 

@@ -13,10 +13,10 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        own!(373, a_chat_hears_of_each_change_once),
-        own!(404, a_chat_hears_of_the_breaker_and_of_a_node_that_is_kept_out),
-        own!(445, a_test_message_reaches_a_chat_with_a_private_ca),
-        own!(504, an_unusable_url_is_a_warning_until_it_is_corrected),
+        own!(a_chat_hears_of_each_change_once),
+        own!(a_chat_hears_of_the_breaker_and_of_a_node_that_is_kept_out),
+        own!(a_test_message_reaches_a_chat_with_a_private_ca),
+        own!(an_unusable_url_is_a_warning_until_it_is_corrected),
     ]
 }
 

@@ -20,16 +20,16 @@ use super::support::{TIMEOUT, over, report, without_room};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(150, database_operator_switches_the_primary),
-        shared!(151, storage_operator_releases_the_node),
-        shared!(152, virtual_machine_operator_migrates_the_pod),
-        shared!(153, broker_operator_replaces_pods_one_by_one),
-        shared!(154, waits_until_storage_is_clean),
-        shared!(155, uncordons_when_an_operator_never_reacts),
-        shared!(156, evict_others_empties_a_failing_machine),
-        shared!(157, budgets_never_block_finishing_pods_forever),
-        shared!(450, storage_operator_replaces_its_budget),
-        shared!(451, names_a_single_instance_in_advance),
+        shared!(database_operator_switches_the_primary),
+        shared!(storage_operator_releases_the_node),
+        shared!(virtual_machine_operator_migrates_the_pod),
+        shared!(broker_operator_replaces_pods_one_by_one),
+        shared!(waits_until_storage_is_clean),
+        shared!(uncordons_when_an_operator_never_reacts),
+        shared!(evict_others_empties_a_failing_machine),
+        shared!(budgets_never_block_finishing_pods_forever),
+        shared!(storage_operator_replaces_its_budget),
+        shared!(names_a_single_instance_in_advance),
     ]
 }
 

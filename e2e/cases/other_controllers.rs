@@ -25,10 +25,10 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(321, finishes_where_a_webhook_is_the_budget),
-        shared!(322, finishes_where_storage_waits_for_other_pods),
-        shared!(323, finishes_where_an_operator_needs_longer),
-        shared!(324, finishes_beside_a_custom_daemon_set),
+        shared!(finishes_where_a_webhook_is_the_budget),
+        shared!(finishes_where_storage_waits_for_other_pods),
+        shared!(finishes_where_an_operator_needs_longer),
+        shared!(finishes_beside_a_custom_daemon_set),
     ]
 }
 

@@ -13,7 +13,7 @@ use super::new_plans::answers;
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(403, explains_a_stuck_kubectl_drain_with_the_right_to_read)]
+    vec![own!(explains_a_stuck_kubectl_drain_with_the_right_to_read)]
 }
 
 const VISITS: &str = "drainplan_marked_node_visits_total";

@@ -13,11 +13,11 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(139, explains_a_scale_down_behind_a_broken_pod),
-        shared!(140, explains_a_stateful_set_pod_with_a_finalizer),
-        slow!(203, reports_overdue_termination),
-        slow!(204, explains_a_stateful_set_behind_a_broken_pod),
-        slow!(205, explains_a_stateful_set_pod_that_does_not_end),
+        shared!(explains_a_scale_down_behind_a_broken_pod),
+        shared!(explains_a_stateful_set_pod_with_a_finalizer),
+        slow!(reports_overdue_termination),
+        slow!(explains_a_stateful_set_behind_a_broken_pod),
+        slow!(explains_a_stateful_set_pod_that_does_not_end),
     ]
 }
 

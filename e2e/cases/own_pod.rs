@@ -21,10 +21,10 @@ use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        alone!(80, hands_over_before_its_own_pod_is_evicted),
-        alone!(81, single_replica_evicts_itself_last),
-        alone!(88, does_not_evict_itself_without_another_node),
-        slow!(202, leads_again_when_the_other_replica_is_dead),
+        alone!(hands_over_before_its_own_pod_is_evicted),
+        alone!(single_replica_evicts_itself_last),
+        alone!(does_not_evict_itself_without_another_node),
+        slow!(leads_again_when_the_other_replica_is_dead),
     ]
 }
 

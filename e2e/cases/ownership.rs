@@ -13,10 +13,10 @@ use super::support::{TIMEOUT, apply_change, over, report};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(17, uncordons_nodes_of_a_deleted_plan),
-        shared!(18, manual_uncordon_cancels_a_node),
-        shared!(19, skips_a_deleted_node),
-        shared!(20, second_plan_waits_for_the_node),
+        shared!(uncordons_nodes_of_a_deleted_plan),
+        shared!(manual_uncordon_cancels_a_node),
+        shared!(skips_a_deleted_node),
+        shared!(second_plan_waits_for_the_node),
     ]
 }
 

@@ -15,10 +15,10 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(60, pending_taint_moves_every_pod_once),
-        shared!(62, drains_one_zone_after_the_other),
-        shared!(63, never_drains_two_control_plane_nodes_at_once),
-        shared!(65, younger_node_is_uncordoned_in_a_deadlock),
+        shared!(pending_taint_moves_every_pod_once),
+        shared!(drains_one_zone_after_the_other),
+        shared!(never_drains_two_control_plane_nodes_at_once),
+        shared!(younger_node_is_uncordoned_in_a_deadlock),
     ]
 }
 

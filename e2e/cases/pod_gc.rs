@@ -14,7 +14,7 @@ use super::case::{Case, slow};
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![slow!(200, pod_gc_deletes_orphans), slow!(201, pod_gc_deletes_finished_pods_above_the_threshold)]
+    vec![slow!(pod_gc_deletes_orphans), slow!(pod_gc_deletes_finished_pods_above_the_threshold)]
 }
 
 /// Waits until the pods are deleted, and returns their last states.

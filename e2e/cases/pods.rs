@@ -21,11 +21,11 @@ use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting, withou
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(12, finished_pods_do_not_block_a_node),
-        shared!(13, bare_pods_and_local_data_need_permission),
-        shared!(14, finalizer_blocks_a_node_until_its_deadline),
-        shared!(15, does_not_evict_a_pod_again_on_its_new_node),
-        shared!(29, reads_pods_alike_from_protobuf_and_json),
+        shared!(finished_pods_do_not_block_a_node),
+        shared!(bare_pods_and_local_data_need_permission),
+        shared!(finalizer_blocks_a_node_until_its_deadline),
+        shared!(does_not_evict_a_pod_again_on_its_new_node),
+        shared!(reads_pods_alike_from_protobuf_and_json),
     ]
 }
 

@@ -24,7 +24,7 @@ use super::checks::{has_result, with_checks};
 use super::support::{TIMEOUT, says};
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(363, an_alert_holds_a_plan_back), own!(382, a_query_holds_and_releases_a_plan)]
+    vec![own!(an_alert_holds_a_plan_back), own!(a_query_holds_and_releases_a_plan)]
 }
 
 /// Serves routes until the set is dropped.

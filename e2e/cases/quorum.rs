@@ -14,11 +14,11 @@ use super::support::{TIMEOUT, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        own!(310, member_is_back_only_with_its_etcd_pod),
-        own!(311, etcd_nodes_go_one_at_a_time),
-        own!(313, upgrade_takes_the_control_plane_first),
-        own!(314, only_control_plane_node_is_rebooted_on_request),
-        Case { options: &["--store", "kine"], ..own!(505, a_single_server_reboots_with_its_store) },
+        own!(member_is_back_only_with_its_etcd_pod),
+        own!(etcd_nodes_go_one_at_a_time),
+        own!(upgrade_takes_the_control_plane_first),
+        own!(only_control_plane_node_is_rebooted_on_request),
+        Case { options: &["--store", "kine"], ..own!(a_single_server_reboots_with_its_store) },
     ]
 }
 

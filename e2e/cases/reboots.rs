@@ -18,7 +18,7 @@ use super::support::{TIMEOUT, says};
 const NAMESPACE: &str = "drainplan-reboot";
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(102, reboots_nodes_that_need_it), own!(430, the_agent_reboots_only_what_is_still_ordered)]
+    vec![own!(reboots_nodes_that_need_it), own!(the_agent_reboots_only_what_is_still_ordered)]
 }
 
 /// The real agent of a machine that needs a reboot. Its process is killed at the end.

@@ -20,13 +20,13 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        own!(440, status_says_today_what_would_fail_in_the_window),
-        own!(441, each_plan_of_the_manual_completes_beside_add_ons),
-        shared!(442, doctor_renders_the_overlays_of_a_repository),
-        shared!(443, a_plan_waits_for_the_replacements_of_another_plan),
-        own!(444, explains_a_node_that_somebody_else_drains),
-        own!(452, forecasts_agree_beside_volumes_and_a_database),
-        own!(506, previews_judge_at_the_minimum_of_an_autoscaler),
+        own!(status_says_today_what_would_fail_in_the_window),
+        own!(each_plan_of_the_manual_completes_beside_add_ons),
+        shared!(doctor_renders_the_overlays_of_a_repository),
+        shared!(a_plan_waits_for_the_replacements_of_another_plan),
+        own!(explains_a_node_that_somebody_else_drains),
+        own!(forecasts_agree_beside_volumes_and_a_database),
+        own!(previews_judge_at_the_minimum_of_an_autoscaler),
     ]
 }
 

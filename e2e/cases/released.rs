@@ -29,16 +29,16 @@ use super::surge;
 
 pub fn cases() -> Vec<Case> {
     vec![
-        own!(260, finishes_what_3cfe0d1_stored),
-        own!(261, finishes_what_4b890a5_stored),
-        own!(264, finishes_what_b6490d3_stored),
-        own!(265, finishes_what_06d7518_stored),
-        own!(266, finishes_what_6b9bcee_stored),
-        own!(267, finishes_what_feea125_stored),
-        own!(268, finishes_what_564cd01_stored),
-        own!(269, finishes_what_4b8324a2_stored),
-        own!(520, finishes_what_0ba36e99_stored),
-        own!(521, finishes_what_5b028c33_stored),
+        own!(finishes_what_3cfe0d1_stored),
+        own!(finishes_what_4b890a5_stored),
+        own!(finishes_what_b6490d3_stored),
+        own!(finishes_what_06d7518_stored),
+        own!(finishes_what_6b9bcee_stored),
+        own!(finishes_what_feea125_stored),
+        own!(finishes_what_564cd01_stored),
+        own!(finishes_what_4b8324a2_stored),
+        own!(finishes_what_0ba36e99_stored),
+        own!(finishes_what_5b028c33_stored),
     ]
 }
 

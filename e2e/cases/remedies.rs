@@ -13,14 +13,14 @@ use super::support::{TIMEOUT, blocked_plan, idles, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        alone!(490, pasted_commands_correct_a_first_install),
-        shared!(491, pasted_commands_let_a_node_go_on),
-        shared!(492, a_pasted_retry_starts_one_that_waits),
+        alone!(pasted_commands_correct_a_first_install),
+        shared!(pasted_commands_let_a_node_go_on),
+        shared!(a_pasted_retry_starts_one_that_waits),
         // The status offers `reboot --plan` only while no node of the cluster is going down.
-        own!(493, pasted_commands_reboot_for_a_cve),
-        shared!(494, a_pasted_uncordon_returns_a_node_that_was_kept_out),
-        shared!(498, a_reboot_takes_short_names_and_keeps_its_reason),
-        shared!(499, a_pasted_cordon_keeps_pods_off_a_broken_node),
+        own!(pasted_commands_reboot_for_a_cve),
+        shared!(a_pasted_uncordon_returns_a_node_that_was_kept_out),
+        shared!(a_reboot_takes_short_names_and_keeps_its_reason),
+        shared!(a_pasted_cordon_keeps_pods_off_a_broken_node),
     ]
 }
 

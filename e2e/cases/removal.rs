@@ -14,10 +14,7 @@ use super::case::{Case, alone, own};
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![
-        own!(169, uncordons_nodes_when_everything_is_deleted),
-        alone!(280, a_deleted_plan_waits_for_slow_conditions),
-    ]
+    vec![own!(uncordons_nodes_when_everything_is_deleted), alone!(a_deleted_plan_waits_for_slow_conditions)]
 }
 
 /// Delays the controller's writes of conditions, so that they end long after the node is uncordoned.

@@ -16,11 +16,11 @@ use super::support::{TIMEOUT, over, random_seed};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        alone!(5, continues_after_a_crash),
-        alone!(16, continues_after_many_crashes),
-        slow!(209, continues_after_crashes_at_random_moments),
-        alone!(242, counts_evictions_before_a_shutdown),
-        shared!(24, second_controller_with_same_name_exits),
+        alone!(continues_after_a_crash),
+        alone!(continues_after_many_crashes),
+        slow!(continues_after_crashes_at_random_moments),
+        alone!(counts_evictions_before_a_shutdown),
+        shared!(second_controller_with_same_name_exits),
     ]
 }
 
@@ -128,7 +128,7 @@ async fn continues_after_many_crashes(env: CaseEnv) -> Result<()> {
     crash_often(env, 1).await
 }
 
-/// Case 16 with a new seed in each run; `E2E_SEED` repeats one.
+/// The case `continues_after_many_crashes` with a new seed in each run; `E2E_SEED` repeats one.
 async fn continues_after_crashes_at_random_moments(env: CaseEnv) -> Result<()> {
     crash_often(env, random_seed()?).await
 }

@@ -17,11 +17,11 @@ use super::support::{TIMEOUT, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        alone!(23, touches_no_node_without_permission_to_evict),
-        alone!(25, uncordons_when_permission_to_evict_is_removed),
-        alone!(281, releases_a_plan_without_permission_to_clear_conditions),
-        alone!(583, a_waiting_plan_says_that_it_cannot_read_quotas),
-        slow!(206, judges_budgets_without_permission_to_read_scales),
+        alone!(touches_no_node_without_permission_to_evict),
+        alone!(uncordons_when_permission_to_evict_is_removed),
+        alone!(releases_a_plan_without_permission_to_clear_conditions),
+        alone!(a_waiting_plan_says_that_it_cannot_read_quotas),
+        slow!(judges_budgets_without_permission_to_read_scales),
     ]
 }
 

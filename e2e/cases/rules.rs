@@ -14,9 +14,9 @@ use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(66, evicts_pods_of_lower_order_first),
-        shared!(67, evicts_unbudgeted_pods_one_at_a_time),
-        shared!(68, safe_to_evict_false_protects_a_pod),
+        shared!(evicts_pods_of_lower_order_first),
+        shared!(evicts_unbudgeted_pods_one_at_a_time),
+        shared!(safe_to_evict_false_protects_a_pod),
     ]
 }
 

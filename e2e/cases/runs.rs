@@ -16,7 +16,7 @@ use super::drain_command::ended;
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(100, repeats_in_each_window), shared!(101, preflight_touches_nothing)]
+    vec![shared!(repeats_in_each_window), shared!(preflight_touches_nothing)]
 }
 
 /// Waits until the plan has ended this run.

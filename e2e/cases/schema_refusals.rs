@@ -18,7 +18,7 @@ use super::case::{Case, shared};
 use super::support::TIMEOUT;
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(6, schema_refuses_wrong_plans)]
+    vec![shared!(schema_refuses_wrong_plans)]
 }
 
 /// Returns a plan whose only error is its selector.
@@ -57,10 +57,7 @@ fn wrong_selectors() -> Vec<Wrong> {
         selector(&json!({"matchLabels": {}, "matchExpressions": []}), EMPTY),
         selector(&json!({"matchLabels": labels}), "must have at most 64 items"),
         selector(&json!({"matchExpressions": requirements}), "must have at most 64 items"),
-        selector(
-            &json!({"matchExpressions": [{"key": "", "operator": "Exists"}]}),
-            "should be at least 1 chars long",
-        ),
+        selector(&json!({"matchExpressions": [{"key": "", "operator": "Exists"}]}), "be at least 1 char"),
         selector(
             &json!({"matchExpressions": [{"key": long, "operator": "Exists"}]}),
             "may not be more than 317",
@@ -101,7 +98,7 @@ fn wrong_plans() -> Vec<Wrong> {
         ),
         wrong(json!({"nodes": {"whenCordoned": "Wait"}}), r#"supported values: "Drain", "Skip""#),
         wrong(json!({"nodes": {"names": ["a", "a"]}}), "Duplicate value"),
-        wrong(json!({"nodes": {"names": [""]}}), "should be at least 1 chars long"),
+        wrong(json!({"nodes": {"names": [""]}}), "be at least 1 char"),
         wrong(json!({"nodes": {"names": [long]}}), "may not be more than 253"),
         wrong(json!({"nodes": {"names": many(5001)}}), "must have at most 5000 items"),
         wrong(json!({"nodes": null}), "Required value"),
@@ -205,7 +202,7 @@ fn wrong_checks_and_jobs() -> Vec<Wrong> {
         wrong(json!({"checks": vec![json!({"name": "c", "query": "up"}); 2]}), "Duplicate value"),
         objects(json!({"kind": "Secret"}), "a check may not read Secrets or ConfigMaps"),
         objects(json!({"name": "a", "selector": {}}), "objects.name and objects.selector exclude each other"),
-        objects(json!({"name": ""}), "should be at least 1 chars long"),
+        objects(json!({"name": ""}), "be at least 1 char"),
     ];
     table.extend(
         ["apiVersion", "kind", "namespace"].map(|field| objects(json!({field: "../x"}), "should match")),

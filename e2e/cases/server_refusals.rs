@@ -21,9 +21,9 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(134, explains_denied_evictions),
-        shared!(135, explains_a_terminating_namespace),
-        shared!(137, explains_a_throttling_server),
+        shared!(explains_denied_evictions),
+        shared!(explains_a_terminating_namespace),
+        shared!(explains_a_throttling_server),
     ]
 }
 

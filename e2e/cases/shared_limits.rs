@@ -13,8 +13,8 @@ use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 pub fn cases() -> Vec<Case> {
     vec![
         // The limit also counts the nodes that earlier cases have left cordoned.
-        own!(82, max_cordoned_nodes_limits_all_plans),
-        shared!(83, leaves_a_pod_that_would_return),
+        own!(max_cordoned_nodes_limits_all_plans),
+        shared!(leaves_a_pod_that_would_return),
     ]
 }
 

@@ -14,9 +14,9 @@ use super::support::{TIMEOUT, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        own!(431, nobody_else_uncordons_a_sick_node),
-        alone!(432, only_a_retry_lifts_a_stop),
-        shared!(433, the_cordon_of_a_command_ends_by_name),
+        own!(nobody_else_uncordons_a_sick_node),
+        alone!(only_a_retry_lifts_a_stop),
+        shared!(the_cordon_of_a_command_ends_by_name),
     ]
 }
 

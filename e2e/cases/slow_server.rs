@@ -20,9 +20,9 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(495, drains_through_a_slow_server),
-        shared!(496, drain_goes_on_when_the_server_becomes_slow),
-        own!(497, plan_completes_through_a_slow_server),
+        shared!(drains_through_a_slow_server),
+        shared!(drain_goes_on_when_the_server_becomes_slow),
+        own!(plan_completes_through_a_slow_server),
     ]
 }
 

@@ -12,7 +12,7 @@ use super::case::{Case, own};
 use super::support::TIMEOUT;
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(262, only_a_stored_plan_keeps_old_names)]
+    vec![own!(only_a_stored_plan_keeps_old_names)]
 }
 
 /// Interval between two attempts to apply a plan.

@@ -15,7 +15,7 @@ use super::new_plans::answers;
 use super::support::{TIMEOUT, apply_change, says};
 
 pub fn cases() -> Vec<Case> {
-    vec![alone!(402, standing_plan_keeps_a_sick_node_out)]
+    vec![alone!(standing_plan_keeps_a_sick_node_out)]
 }
 
 /// A suspended plan that lists a node while it has a label. Its status shows that the controller has decided after a change.

@@ -16,7 +16,7 @@ use super::network::{BUSY_MARGIN, behind_proxy};
 use super::support::{TIMEOUT, over, random_seed};
 
 pub fn cases() -> Vec<Case> {
-    vec![slow!(207, survives_a_storm_of_faults)]
+    vec![slow!(survives_a_storm_of_faults)]
 }
 
 /// The controller must work again within this time after a fault, and never act on an older view.

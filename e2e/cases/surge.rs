@@ -20,11 +20,11 @@ const GATE: &str = "example.dev/open";
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(230, moves_singletons_without_downtime),
-        alone!(231, continues_moves_after_crashes),
-        shared!(232, moves_a_slow_pod_beside_an_autoscaler),
-        shared!(233, leaves_the_node_alone_without_room_for_a_new_pod),
-        alone!(234, needs_its_component_and_no_more_permissions),
+        shared!(moves_singletons_without_downtime),
+        alone!(continues_moves_after_crashes),
+        shared!(moves_a_slow_pod_beside_an_autoscaler),
+        shared!(leaves_the_node_alone_without_room_for_a_new_pod),
+        alone!(needs_its_component_and_no_more_permissions),
     ]
 }
 

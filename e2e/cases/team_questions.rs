@@ -11,9 +11,9 @@ use super::support::TIMEOUT;
 
 pub fn cases() -> Vec<Case> {
     vec![
-        own!(460, reboots_now_and_shows_what_is_patched),
-        own!(461, all_commands_report_the_same_impact),
-        own!(462, removal_leaves_nothing_on_the_nodes),
+        own!(reboots_now_and_shows_what_is_patched),
+        own!(all_commands_report_the_same_impact),
+        own!(removal_leaves_nothing_on_the_nodes),
     ]
 }
 
@@ -51,7 +51,7 @@ async fn reboots_now_and_shows_what_is_patched(env: CaseEnv) -> Result<()> {
         &env,
         &format!("status {name}"),
         0,
-        &["an exclusion holds plan", "until Wed 2059-12-31 23:00 UTC"],
+        &["an exclusion pauses plan", "until Wed 2059-12-31 23:00 UTC"],
     )
     .await?;
     answers(&env, &format!("windows {name}"), 0, &["2060-01-03 21:00 UTC", "Sat 03 Jan 22:00 CET"]).await?;
@@ -142,7 +142,7 @@ async fn all_commands_report_the_same_impact(env: CaseEnv) -> Result<()> {
     let impact = plan.statuses().pop().unwrap_or_default().impact;
     let problems = plan.statuses().pop().unwrap_or_default().problems().to_vec();
     let told: Vec<String> =
-        problems.iter().map(|it| format!("{} {}", it.summary, it.message.cause(usize::MAX))).collect();
+        problems.iter().map(|it| format!("{} {}", it.summary, it.message.whole_cause())).collect();
     let lines = [told[0].as_str(), &told[1]];
     let name = env.named("weekly");
     answers(&env, &format!("status {name}"), 0, &["a run can cause downtime for 1 workload and"]).await?;
@@ -155,7 +155,7 @@ async fn all_commands_report_the_same_impact(env: CaseEnv) -> Result<()> {
         json!({"apiVersion": "apps/v1", "kind": "Deployment", "namespace": env.name, "name": "typo"});
     plan.change(json!({"checks": [{"name": "shop", "objects": objects, "expression": "true"}]})).await?;
     plan.shows("a warning", TIMEOUT, |status| !status.warnings.is_empty()).await?;
-    answers(&env, &format!("status {name}"), 3, &["check shop would hold the first node"]).await?;
+    answers(&env, &format!("status {name}"), 3, &["check shop would block the first node"]).await?;
     answers(&env, &format!("reboot {a} --dry-run"), 0, &["awaits the check shop between nodes"]).await?;
     plan.change(json!({"checks": null, "preflightOnly": true})).await?;
     plan.shows("the preflight", TIMEOUT, |status| {

@@ -16,7 +16,7 @@ use super::support::{TIMEOUT, over};
 use super::surge::{ensure_only_pods_are_written, install};
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(581, tenants_read_what_a_run_does_to_their_pods)]
+    vec![own!(tenants_read_what_a_run_does_to_their_pods)]
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -14,7 +14,7 @@ use super::drain_command::{ended, run, start, text};
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(370, drain_has_a_live_view), shared!(371, status_has_a_live_view_or_lines)]
+    vec![shared!(drain_has_a_live_view), shared!(status_has_a_live_view_or_lines)]
 }
 
 /// A command in a terminal, and what the terminal shows.

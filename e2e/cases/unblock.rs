@@ -29,14 +29,14 @@ use super::surge::{
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(560, lets_kubectl_drain_pass_each_kind_of_budget),
-        own!(561, hands_pods_back_when_a_move_has_lost_its_purpose),
-        own!(562, leaves_serving_pods_when_it_is_killed),
-        own!(563, the_controller_helps_in_the_selected_namespaces),
-        own!(565, restarts_what_cannot_run_twice_and_starts_nothing_for_a_cordon),
-        own!(566, says_when_it_loses_the_server_and_which_pods_it_leaves),
-        shared!(582, commands_say_what_their_user_may_not_read),
-        slow!(564, the_chart_limits_the_controller_to_the_selected_namespaces),
+        shared!(lets_kubectl_drain_pass_each_kind_of_budget),
+        own!(hands_pods_back_when_a_move_has_lost_its_purpose),
+        own!(leaves_serving_pods_when_it_is_killed),
+        own!(the_controller_helps_in_the_selected_namespaces),
+        own!(restarts_what_cannot_run_twice_and_starts_nothing_for_a_cordon),
+        own!(says_when_it_loses_the_server_and_which_pods_it_leaves),
+        shared!(commands_say_what_their_user_may_not_read),
+        slow!(the_chart_limits_the_controller_to_the_selected_namespaces),
     ]
 }
 
@@ -212,7 +212,7 @@ async fn hands_pods_back_when_a_move_has_lost_its_purpose(env: CaseEnv) -> Resul
         .try_for_each(|app| ensure_always_ready(&watched, app, 1))
 }
 
-/// `unblock` is killed during two moves. `status` shows the extra pods, the next `unblock` ends the move on an uncordoned node, which
+/// `unblock` is killed during two moves. `status` shows the moving pods, the next `unblock` ends the move on an uncordoned node, which
 /// `doctor` has named. It ends the other one when its terminal is closed. `clean-nodes` ends a move too.
 async fn leaves_serving_pods_when_it_is_killed(env: CaseEnv) -> Result<()> {
     let [a] = env.nodes(["a"], 1).await?;
@@ -230,10 +230,10 @@ async fn leaves_serving_pods_when_it_is_killed(env: CaseEnv) -> Result<()> {
         moves(&env, app).await?;
     }
     drop(unblock);
-    answers(&env, "status", 0, &["2 extra pods"]).await?;
+    answers(&env, "status", 0, &["2 moving pods"]).await?;
     env.set_cordon(&a, false).await?;
     let pod = moves(&env, "cart").await?.name_any();
-    answers(&env, "status", 0, &["no helper seems to run"]).await?;
+    answers(&env, "status", 0, &["no program seems to look after it"]).await?;
     answers(&env, "doctor", 3, &[&pod]).await?;
 
     let unblock = Unblock::start(&env).await?;
@@ -274,7 +274,7 @@ async fn the_controller_helps_in_the_selected_namespaces(env: CaseEnv) -> Result
             value(text, "drainplan_extra_pods") == Some(extra_pods)
                 && value(text, "drainplan_move_steps_total{step=\"begun\"}") == Some(1.0)
         };
-        controller.answers("/metrics", &format!("{extra_pods} extra pods"), TIMEOUT, is_expected).await
+        controller.answers("/metrics", &format!("{extra_pods} moving pods"), TIMEOUT, is_expected).await
     };
     let replace = async {
         event(&events, "PodMoving", "its replacement starts first").await?;

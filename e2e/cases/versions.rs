@@ -20,13 +20,13 @@ use super::support::{TIMEOUT, over, report, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        alone!(27, unreadable_plan_keeps_its_nodes),
-        alone!(26, recovers_when_the_crd_is_deleted),
-        own!(507, an_outdated_crd_starts_no_node),
-        shared!(508, a_restored_plan_stays_ended),
+        alone!(unreadable_plan_keeps_its_nodes),
+        alone!(recovers_when_the_crd_is_deleted),
+        own!(an_outdated_crd_starts_no_node),
+        shared!(a_restored_plan_stays_ended),
         // Earlier cases leave control-plane nodes behind.
-        own!(509, no_kubelet_gets_ahead_of_the_api_server),
-        own!(512, a_stored_schedule_with_two_day_fields_starts_no_node),
+        own!(no_kubelet_gets_ahead_of_the_api_server),
+        own!(a_stored_schedule_with_two_day_fields_starts_no_node),
     ]
 }
 

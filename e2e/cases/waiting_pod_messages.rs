@@ -19,14 +19,14 @@ use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting, withou
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(3, leaves_node_alone_when_budget_never_allows),
-        shared!(4, waits_for_slow_replacement),
-        shared!(7, min_available_equal_to_replicas_never_allows),
-        shared!(8, unready_pods_block_a_budget),
-        shared!(9, always_allow_evicts_unready_pods),
-        shared!(10, two_budgets_on_a_pod_block_it),
-        shared!(11, job_under_max_unavailable_fails_the_budget),
-        alone!(28, reports_a_stale_budget),
+        shared!(leaves_node_alone_when_budget_never_allows),
+        shared!(waits_for_slow_replacement),
+        shared!(min_available_equal_to_replicas_never_allows),
+        shared!(unready_pods_block_a_budget),
+        shared!(always_allow_evicts_unready_pods),
+        shared!(two_budgets_on_a_pod_block_it),
+        shared!(job_under_max_unavailable_fails_the_budget),
+        alone!(reports_a_stale_budget),
     ]
 }
 

@@ -10,7 +10,7 @@ use super::case::{Case, shared};
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(70, exclusion_uncordons_a_node)]
+    vec![shared!(exclusion_uncordons_a_node)]
 }
 
 /// Returns the spec of a plan over these nodes with more fields.

@@ -18,10 +18,10 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(1, drains_three_nodes_within_the_budget),
-        shared!(2, drains_without_a_spare_node),
-        shared!(72, budget_changes_cause_no_refused_eviction),
-        alone!(73, never_exceeds_a_stale_budget),
+        shared!(drains_three_nodes_within_the_budget),
+        shared!(drains_without_a_spare_node),
+        shared!(budget_changes_cause_no_refused_eviction),
+        alone!(never_exceeds_a_stale_budget),
     ]
 }
 

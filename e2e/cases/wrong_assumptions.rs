@@ -20,9 +20,9 @@ const CORDON: &str = "node.kubernetes.io/unschedulable";
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(245, hands_over_only_without_the_pod_that_tolerates_the_cordon),
-        shared!(247, keeps_evicted_pods_off_drained_nodes_or_says_so),
-        slow!(246, ends_although_replacements_are_always_young),
+        shared!(hands_over_only_without_the_pod_that_tolerates_the_cordon),
+        shared!(keeps_evicted_pods_off_drained_nodes_or_says_so),
+        slow!(ends_although_replacements_are_always_young),
     ]
 }
 

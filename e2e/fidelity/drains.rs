@@ -155,7 +155,7 @@ fn cases() -> Vec<Drain> {
     let mut slow_end = app("web", 4, 500);
     slow_end.template.terminates = Delay::millis(2000);
     let allowed = json!({"unmanaged": "Evict", "emptyDir": "Evict"});
-    let mut no_spare = Drain::new("2 drains_without_a_spare_node", "2m", "Uncordon")
+    let mut no_spare = Drain::new("drains_without_a_spare_node", "2m", "Uncordon")
         .on(&["a", "b", "c"], vec![app("web", 6, 1000)]);
     (no_spare.spare, no_spare.roomy) = (false, true);
     let eight = |name, pace: &str| {
@@ -169,40 +169,39 @@ fn cases() -> Vec<Drain> {
         )
     };
     vec![
-        Drain::new("1 drains_three_nodes_within_the_budget", "2m", "KeepCordoned")
+        Drain::new("drains_three_nodes_within_the_budget", "2m", "KeepCordoned")
             .on(&["a", "b", "c"], vec![app("web", 6, 1000)])
             .budget("web", &["web"], max_unavailable(1)),
         no_spare.budget("web", &["web"], max_unavailable(1)),
-        Drain::new("3 leaves_node_alone_when_budget_never_allows", "5s", "KeepCordoned")
+        Drain::new("leaves_node_alone_when_budget_never_allows", "5s", "KeepCordoned")
             .on(&["a"], vec![app("web", 2, 0)])
             .budget("web", &["web"], max_unavailable(0)),
-        Drain::new("4 waits_for_slow_replacement", "2m", "KeepCordoned")
+        Drain::new("waits_for_slow_replacement", "2m", "KeepCordoned")
             .on(&["a"], vec![app("web", 2, 3000)])
             .budget("web", &["web"], max_unavailable(1)),
-        Drain::new("7 min_available_equal_to_replicas_never_allows", "5s", "KeepCordoned")
+        Drain::new("min_available_equal_to_replicas_never_allows", "5s", "KeepCordoned")
             .on(&["a"], vec![app("web", 3, 0)])
             .budget("web", &["web"], min_available(3)),
-        Drain::new("10 two_budgets_on_a_pod_block_it", "5s", "KeepCordoned")
+        Drain::new("two_budgets_on_a_pod_block_it", "5s", "KeepCordoned")
             .on(&["a"], vec![app("web", 2, 0)])
             .budget("gold", &["web"], max_unavailable(1))
             .budget("silver", &["web", "other"], min_available(1)),
-        Drain::new("12 finished_pods_do_not_block_a_node", "2m", "KeepCordoned")
+        Drain::new("finished_pods_do_not_block_a_node", "2m", "KeepCordoned")
             .on(&["a"], vec![finished_job("report"), app("web", 3, 2000)])
             .budget("web", &["web"], max_unavailable(1)),
-        Drain::new("13 bare_pods_and_local_data_need_permission", "4s", "KeepCordoned")
+        Drain::new("bare_pods_and_local_data_need_permission", "4s", "KeepCordoned")
             .on(&["a"], vec![of_kind(OwnerKind::Nobody, app("bare", 1, 0))])
             .on(&["b"], vec![cache.clone()]),
-        Drain::new("13 pods_that_the_plan_allows", "2m", "KeepCordoned")
+        Drain::new("pods_that_the_plan_allows", "2m", "KeepCordoned")
             .on(&["a"], vec![of_kind(OwnerKind::Nobody, app("bare", 1, 0))])
             .on(&["b"], vec![cache, app("web", 2, 2000)])
             .budget("web", &["web"], max_unavailable(1))
             .with("pods", allowed),
-        Drain::new("14 finalizer_blocks_a_node_until_its_deadline", "5s", "KeepCordoned")
-            .on(&["a"], vec![held]),
-        Drain::new("15 stateful_pods", "2m", "KeepCordoned")
+        Drain::new("finalizer_blocks_a_node_until_its_deadline", "5s", "KeepCordoned").on(&["a"], vec![held]),
+        Drain::new("stateful_pods", "2m", "KeepCordoned")
             .on(&["a", "b"], vec![of_kind(OwnerKind::StatefulSet { parallel: true }, app("db", 4, 1500))])
             .budget("db", &["db"], min_available(3)),
-        Drain::new("21 other_nodes_are_drained_beside_a_stuck_one", "5s", "Uncordon")
+        Drain::new("other_nodes_are_drained_beside_a_stuck_one", "5s", "Uncordon")
             .on(&["a"], vec![app("app-a", 2, 0)])
             .on(&["b"], vec![stuck])
             .on(&["c"], vec![app("app-c", 2, 0)])
@@ -215,8 +214,8 @@ fn cases() -> Vec<Drain> {
                 budget.unhealthy_policy = UnhealthyPolicy::AlwaysAllow;
             },
         ),
-        eight("60 pending_taint_moves_every_pod_once", "1"),
-        eight("61 drains_half_of_the_nodes_at_once", "50%"),
+        eight("pending_taint_moves_every_pod_once", "1"),
+        eight("drains_half_of_the_nodes_at_once", "50%"),
     ]
 }
 

@@ -1,8 +1,8 @@
 //! Compares simulated drains, and forecasts, with the same drains on a real control plane.
 //!
-//! `make fidelity [ONLY="1 demo", ONLY=forecasts or ONLY=eta]`. The nodes must end in the same way, the same pods must be moved, by owner and node, and
-//! waiting pods must have the same reasons. The median difference of the durations must be at most 15%. Exits 1
-//! otherwise.
+//! `make test-slow` runs all. `cargo test --workspace --test fidelity -- WORD` runs the drains with that word in their name, or only the
+//! `forecasts` or the `eta`. The nodes must end in the same way, the same pods must be moved, by owner and node, and waiting pods must have
+//! the same reasons. The median difference of the durations must be at most 15%. Exits 1 otherwise.
 
 mod ask;
 mod course;
@@ -59,9 +59,7 @@ async fn compare(only: &[String]) -> Result<bool> {
     println!("{:<44} {:>9} {:>9} {:>6}  ends, pods moved, reasons", "", "real", "virtual", "");
     let mut apart = Vec::new();
     let mut alike = true;
-    let wanted = |drain: &drains::Drain| {
-        only.is_empty() || only.iter().any(|word| drain.name.split(' ').any(|part| part == word))
-    };
+    let wanted = |drain: &drains::Drain| only.is_empty() || only.iter().any(|word| drain.name.contains(word));
     for (number, drain) in drains::all()?.iter().enumerate().filter(|(_, drain)| wanted(drain)) {
         let played = real::play(&installation, &format!("fid-{number:02}"), drain, &[]).await;
         let (real, placed, forecast) = played.with_context(|| format!("{} on the testbed", drain.name))?;

@@ -124,10 +124,10 @@ impl CaseEnv {
     }
 
     /// Fails when a row names this case, but was not compared in it.
-    pub fn ensure_all_compared(&self, case: u16) -> Result<()> {
+    pub fn ensure_all_compared(&self, case: &str) -> Result<()> {
         let all = rows::all().map_err(|error| anyhow!(error))?;
         let mut missing = Vec::new();
-        for (name, row) in all.iter().filter(|(_, row)| row.case == Some(case)) {
+        for (name, row) in all.iter().filter(|(_, row)| row.case.as_deref() == Some(case)) {
             if !has(&self.compared.status, name) {
                 missing.push(format!("{name} in a status"));
             }

@@ -1,4 +1,4 @@
-//! The rows of e2e/reasons.yaml, and the diagram of phases in docs/reference/states.md.
+//! The rows of e2e/reasons.yaml, and the diagram of phases in docs/reference/drainplan.md#phases.
 
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test says so by failing")]
 
@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use drainplan_model::api::{NodePhase, Reason};
 use harness::rows::{self, Explain, Row, Said};
 
-const STATES: &str = include_str!("../../docs/reference/states.md");
+const STATES: &str = include_str!("../../docs/reference/drainplan.md");
 const CASES: &str = include_str!("../cases/README.md");
 
 #[test]
@@ -28,10 +28,12 @@ fn the_diagram_shows_all_transitions_of_a_node() {
 
 #[test]
 fn every_row_has_a_case_and_a_short_remedy() {
-    let cases: BTreeSet<u16> =
-        CASES.lines().filter_map(|line| line.split('|').nth(1)?.trim().parse().ok()).collect();
     for (name, row) in rows::all().unwrap() {
-        assert!(row.case.is_none_or(|case| cases.contains(&case)), "{name}: no case {:?}", row.case);
+        assert!(
+            row.case.iter().all(|case| CASES.contains(&format!("[{case}]"))),
+            "{name}: no case {:?}",
+            row.case
+        );
         // A remedy is one line without a period at the end. A message must fit into a status.
         assert!(!row.remedy.contains('\n') && !row.remedy.ends_with('.'), "{name}: {}", row.remedy);
         assert!(row.message.chars().count() <= 600, "{name} is too long");
@@ -60,7 +62,7 @@ mod comparing {
             message: message.to_owned(),
             remedy: "wait for ‹7d4f8-x2k1p›".to_owned(),
             kind: drainplan_model::api::RemedyKind::Wait,
-            case: Some(1),
+            case: Some("drains".to_owned()),
             unit: None,
             explain: Explain::Same,
         }

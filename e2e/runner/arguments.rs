@@ -21,8 +21,7 @@ impl CommandLine {
     pub fn read(tests: &[Test]) -> Result<Self> {
         let matches = Arguments::command()
             .mut_arg("filter", |names| {
-                let help =
-                    "`first-tier`, `second-tier`, `cases`, `situations`, numbers of cases, or parts of names";
+                let help = "`first-tier`, `second-tier`, `cases`, `situations`, or parts of names";
                 names.num_args(0..).action(ArgAction::Append).help(help)
             })
             .mut_arg("ignored", |ignored| {
@@ -69,6 +68,6 @@ fn selects(name: &str, test: &Test) -> bool {
         "cases" | "situations" => test.group == name,
         tiers::FIRST => test.is_first_tier,
         tiers::SECOND => !test.is_first_tier,
-        _ => test.is_called(name),
+        _ => test.name.contains(name),
     }
 }

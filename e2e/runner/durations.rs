@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 
-/// Lines of seconds and name, from an earlier run. `make durations` updates them.
+/// Lines of seconds and name, as [`Durations::save`] has written them in an earlier run.
 const RECORDED: &str = include_str!("../durations.txt");
 /// The seconds of a test that has no line.
 const UNKNOWN: u64 = 60;

@@ -31,12 +31,4 @@ impl Test {
     ) -> Self {
         Self { name: name.into(), group: "", need, slow: false, is_first_tier: false, run: Box::new(run) }
     }
-
-    /// Whether this is the number of its case, or a part of its name.
-    pub fn is_called(&self, name: &str) -> bool {
-        match name.parse::<u16>() {
-            Ok(number) => self.name.starts_with(&format!("e2e_{number:02}_")),
-            Err(_) => self.name.contains(name),
-        }
-    }
 }

@@ -11,16 +11,15 @@ pub const FIRST: &str = "first-tier";
 /// The name that selects the tests of `make test-extended`.
 pub const SECOND: &str = "second-tier";
 
-/// Marks the tests of the first tier. Fails for a line that does not name exactly one test, so that none is dropped unnoticed.
+/// Marks the tests of the first tier. Fails for a line that names no test, so that none is dropped unnoticed.
 pub fn mark(tests: &mut [Test]) -> Result<()> {
     let listed: BTreeMap<String, String> =
         serde_saphyr::from_str(include_str!("../first-tier.yaml")).context("e2e/first-tier.yaml")?;
     for (capability, name) in listed {
-        let mut found = tests.iter_mut().filter(|test| !test.slow && test.is_called(&name));
-        match (found.next(), found.next()) {
-            (Some(test), None) => test.is_first_tier = true,
-            _ => bail!("e2e/first-tier.yaml: \"{capability}: {name}\" must name one test that is not slow"),
-        }
+        let Some(test) = tests.iter_mut().find(|test| !test.slow && test.name == name) else {
+            bail!("e2e/first-tier.yaml: \"{capability}: {name}\" must name a test that is not slow");
+        };
+        test.is_first_tier = true;
     }
     Ok(())
 }

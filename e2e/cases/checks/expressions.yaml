@@ -1,4 +1,4 @@
-# Expressions, and what a check says about them for this object. A unit test asserts that. Case 380 also gives each of them to the API
+# Expressions, and what a check says about them for this object. A unit test asserts that. The case `an_expression_passes_only_if_the_api_server_agrees` also gives each of them to the API
 # server, in an admission policy: it must agree with `passes` and `fails`. In `invalid` and `errors` the check refuses, with these words.
 object:
   apiVersion: expressions.example.com/v1

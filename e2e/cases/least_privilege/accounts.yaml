@@ -88,7 +88,7 @@
     may not read Secrets or ConfigMaps:
     - patch drainplan plan --type=merge -p {"spec":{"checks":[{"name":"a","objects":{"apiVersion":"v1","kind":"Secret"},"expression":"true"}]}}
 
-# The components of the controller, all together. Case 234 has more about surge.
+# The components of the controller, all together. The case `needs_its_component_and_no_more_permissions` has more about surge.
 - prepare:
   - apply -k $ROOT/manifests/components/surge
   - apply -k $ROOT/manifests/components/delete-pods
@@ -142,7 +142,7 @@
     cannot create: [create --validate=false -f $ROOT/manifests/samples/reboot.yaml]
     cannot patch: [apply --server-side --validate=false -f $ROOT/manifests/samples/reboot.yaml]
 
-# A read-only controller. Case 403 shows what it writes.
+# A read-only controller. The case `explains_a_stuck_kubectl_drain_with_the_right_to_read` shows what it writes.
 - prepare:
   - delete -k $ROOT/manifests/components/surge
   - delete -k $ROOT/manifests/components/delete-pods

@@ -9,10 +9,7 @@ use serde::Deserialize;
 use super::case::{Case, alone, own};
 
 pub fn cases() -> Vec<Case> {
-    vec![
-        own!(502, each_account_has_only_its_documented_rights),
-        alone!(503, a_kubelet_has_only_its_documented_rights),
-    ]
+    vec![own!(each_account_has_only_its_documented_rights), alone!(a_kubelet_has_only_its_documented_rights)]
 }
 
 /// The requests of one account, as arguments of kubectl. Its writes are dry runs on the server.

@@ -20,8 +20,8 @@ const COPY: SignedDuration = SignedDuration::from_secs(3);
 
 pub fn cases() -> Vec<Case> {
     vec![
-        alone!(500, the_last_replica_of_a_volume_holds_only_its_node),
-        alone!(501, each_drain_policy_lets_a_replicated_volume_move),
+        alone!(the_last_replica_of_a_volume_holds_only_its_node),
+        alone!(each_drain_policy_lets_a_replicated_volume_move),
     ]
 }
 

@@ -161,7 +161,7 @@ impl Words {
     }
 }
 
-/// The comparison of case 180 for 43 kubeconfigs and global flags: tokens, certificates, credential plugins, OIDC, permissions and
+/// The comparison of case `drains_as_kubectl_drain_does` for 43 kubeconfigs and global flags: tokens, certificates, credential plugins, OIDC, permissions and
 /// gateways.
 pub async fn connects_as_kubectl_does(env: CaseEnv) -> Result<()> {
     let testbed = &env.installation.testbed;

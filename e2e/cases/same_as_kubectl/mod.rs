@@ -11,5 +11,5 @@ use kubeconfigs::connects_as_kubectl_does;
 use super::case::{Case, own};
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(180, drains_as_kubectl_drain_does), own!(320, connects_as_kubectl_does)]
+    vec![own!(drains_as_kubectl_drain_does), own!(connects_as_kubectl_does)]
 }

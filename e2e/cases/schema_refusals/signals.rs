@@ -33,7 +33,7 @@ pub fn wrong_signals() -> Vec<Wrong> {
         signal(&json!({"condition": "Sick", "value": "yes"}), MISPLACED),
         signal(&json!({"condition": "Sick", "status": "Maybe"}), r#"must be "True", "False" or "Unknown""#),
         signal(&json!({"condition": "Sick", "status": "Certainly"}), "may not be more than 7"),
-        signal(&json!({"condition": ""}), "should be at least 1 chars long"),
+        signal(&json!({"condition": ""}), "be at least 1 char"),
         signal(&json!({"condition": "Sick", "contains": long}), "may not be more than 128"),
         signal(&json!({"condition": "Sick", "for": "a while"}), MAY_BE_ZERO),
         signal(&json!({"taint": "a b"}), KEY),

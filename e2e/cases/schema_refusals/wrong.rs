@@ -12,7 +12,7 @@ pub struct Wrong {
 /// Returns a valid spec with some changed fields. Null removes a field.
 pub fn spec(changes: Value) -> Value {
     let mut spec = json!({
-        "nodes": {"names": ["e2e-06-nowhere"]},
+        "nodes": {"names": ["nowhere"]},
         "suspend": true,
         "afterDrain": {"then": "KeepCordoned"},
     });

@@ -14,19 +14,17 @@ pub fn table(macros: &[&str]) -> String {
     let mut rows = BTreeMap::new();
     for (path, text) in &files {
         for declaration in macros.iter().flat_map(|name| text.split(name).skip(1)) {
-            let (number, name) = declaration.split_once(')').unwrap().0.split_once(',').unwrap();
-            let (number, name) = (number.trim().parse::<u16>().unwrap(), name.trim());
+            let name = declaration.split_once(')').unwrap().0.trim().trim_end_matches(',');
             let mut candidates = files.iter().filter(|(other, _)| other == path).chain(&files);
             let (file, comment) =
                 candidates.find_map(|(file, text)| Some((file, comment(text, name)?))).unwrap();
             assert!(!comment.is_empty(), "say in a comment above {name} in {file} what the case shows");
-            let row = format!("[{name}]({file}) | {}", comment.replace('|', "\\|"));
-            assert!(rows.insert(number, row).is_none(), "two cases have the number {number}");
+            rows.insert((file, name), comment.replace('|', "\\|"));
         }
     }
-    let mut table = "| case | name | shows |\n| --- | --- | --- |\n".to_owned();
-    for (number, row) in rows {
-        writeln!(table, "| {number} | {row} |").unwrap();
+    let mut table = "| case | shows |\n| --- | --- |\n".to_owned();
+    for ((file, name), comment) in rows {
+        writeln!(table, "| [{name}]({file}) | {comment} |").unwrap();
     }
     table
 }

@@ -38,7 +38,7 @@ pub struct Row {
     /// What the remedy asks for first.
     pub kind: RemedyKind,
     /// The end-to-end case that shows this message on a real control plane.
-    pub case: Option<u16>,
+    pub case: Option<String>,
     /// Why only a unit test can show this message.
     pub unit: Option<String>,
     /// What `kubectl drainplan explain` prints for this pod.
