@@ -47,20 +47,27 @@ fn for_helm(crd: &Value) -> Value {
 }
 
 #[test]
+fn the_crd_is_that_of_the_code() {
+    let written = fs::read_to_string(path("crds/drainplan.yaml")).unwrap();
+    let expected = serde_saphyr::to_string(&drainplan_model::api::crd()).unwrap();
+    assert!(written == expected, "crds/drainplan.yaml is out of date: run make generate");
+}
+
+#[test]
 fn the_schema_of_the_plan_is_that_of_the_crd() {
     const KEY: &str = "\n  \"definitions\": ";
     let crd = &documents("crds/drainplan.yaml")[0];
     let mut spec = for_helm(&crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]);
-    spec["$comment"] = json!("make crds writes this from the CRD.");
+    spec["$comment"] = json!("make generate writes this from the CRD.");
     let definitions = json!({"planSpec": spec});
     let file = path("charts/drainplan/values.schema.json");
     let written = fs::read_to_string(&file).unwrap();
     let by_hand = written.split_once(KEY).unwrap().0;
     let expected = format!("{by_hand}{KEY}{}\n}}\n", format!("{definitions:#}").replace('\n', "\n  "));
-    if std::env::var_os("MAKE_CRDS").is_some() {
+    if std::env::var_os("GENERATE").is_some() {
         fs::write(file, expected).unwrap();
     } else {
-        assert!(written == expected, "charts/drainplan/values.schema.json is out of date: run make crds");
+        assert!(written == expected, "charts/drainplan/values.schema.json is out of date: run make generate");
     }
 }
 

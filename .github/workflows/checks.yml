@@ -11,15 +11,14 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # The lints and the steps of `make test`, side by side.
+  # The lints and the tests, side by side.
   test:
     strategy:
       fail-fast: false
       matrix:
         include:
-        - {name: lints, steps: scripts-check fmt-check lints}
-        - {name: unit, steps: unit fuzz-quick season search-quick}
-        - {name: cases, steps: first-tier PLANES=3}
+        - {name: lints, steps: lint}
+        - {name: cases, steps: test PLANES=3}
     name: ${{ matrix.name }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -1,4 +1,4 @@
-# The parts of `make test-slow`, side by side, the real neighbours, a real database, and each version of Kubernetes that the README calls tested.
+# The tests that take hours together, side by side, and each version of Kubernetes that the README calls tested.
 # Seeds are new in each run. The workflow also checks advisories, and builds the Dockerfile.
 name: nightly
 on:
@@ -9,31 +9,29 @@ permissions:
   contents: read
 
 jobs:
-  list:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 5
-    outputs:
-      parts: ${{ steps.list.outputs.parts }}
-    steps:
-    - uses: actions/checkout@v6
-    - id: list
-      run: echo "parts=$(make slow-parts | jq --raw-input --compact-output 'split(" ")')" >>"$GITHUB_OUTPUT"
-
   part:
-    needs: list
     strategy:
       fail-fast: false
       matrix:
-        part: ${{ fromJSON(needs.list.outputs.parts) }}
-    name: ${{ matrix.part }}
+        arguments:
+        - lint-release
+        - test-extended
+        - test-slow
+        - test-planted
+        - test-install
+        - test-site
+        - simulate LONG=1
+        - bench NAME=budgets
+    name: ${{ matrix.arguments }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 240
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
       with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: actions/setup-node@v6
       with: {node-version-file: hack/lint/package.json}
+    - uses: mamba-org/setup-micromamba@v3.0.0
     # The control plane and the tools that the workflow `checks` has stored.
     - uses: actions/cache/restore@v5
       with:
@@ -45,16 +43,14 @@ jobs:
       with: {shared-key: cases, save-if: false}
     # Some parts run the programs in a user namespace, which Ubuntu forbids by default.
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-    - run: make "$PART"
-      env:
-        PART: ${{ matrix.part }}
+    - run: make ${{ matrix.arguments }}
 
   advisories:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
     - uses: actions/checkout@v6
-    - run: make advisories
+    - run: hack/cargo-tool deny check advisories
 
   dockerfile:
     runs-on: ubuntu-24.04
@@ -103,7 +99,7 @@ jobs:
     - uses: actions/setup-go@v6
       with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: mamba-org/setup-micromamba@v3.0.0
-    - run: sudo --preserve-env env "PATH=$PATH" make test-nodes ONLY=--slow
+    - run: sudo --preserve-env env "PATH=$PATH" make test-nodes NAME=--slow
 
   kubeadm:
     runs-on: ubuntu-24.04
@@ -157,4 +153,4 @@ jobs:
         key: tools-cases-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
     - uses: Swatinem/rust-cache@v2.9.2
       with: {shared-key: cases, save-if: false}
-    - run: make conformance K8S=${{ matrix.k8s }}
+    - run: make test-conformance K8S=${{ matrix.k8s }}

@@ -16,13 +16,15 @@ module_version() {
 }
 
 # kubernetes_version: prints the version of the control plane: the one in go.mod, or
-# the release for TESTBED_K8S, such as 1.33. The one in go.mod is also called `newest`.
+# the release for TESTBED_K8S, such as 1.33, or its whole version, such as 1.38.0. The one in go.mod is also called `newest`.
 kubernetes_version() {
     local version minor=${TESTBED_K8S:-}
     version=$(module_version k8s.io/kubernetes "$E2E/control-plane/go.mod")
-    if [[ -n $minor && $minor != newest && $version != "v$minor".* ]]; then
+    if [[ $minor =~ ^1\.[0-9]+\.[0-9]+$ ]]; then
+        version=v$minor
+    elif [[ -n $minor && $minor != newest && $version != "v$minor".* ]]; then
         version=$(awk -v minor="v$minor." 'index($2, minor) == 1 { sub(/\/.*/, "", $2); print $2; exit }' "$RELEASES")
-        [[ -n $version ]] || die "TESTBED_K8S=$minor is not one of $(awk '{ split($2, part, /[v.]/); print part[2] "." part[3] }' "$RELEASES" | uniq | paste -sd' ') newest"
+        [[ -n $version ]] || die "TESTBED_K8S=$minor is not one of $(awk '{ split($2, part, /[v.]/); print part[2] "." part[3] }' "$RELEASES" | uniq | paste -sd' ') newest, or a whole version such as 1.38.0"
     fi
     printf '%s\n' "$version"
 }

@@ -43,7 +43,7 @@ find_kubernetes() {
     has_kubernetes "$1" || COMPILE=never build_exact "${@:2}"
     [[ -n $(missing_binaries "$@") ]] || return 0
     command -v micromamba >/dev/null && conda=$(conda_kubernetes) || return 1
-    say "using Kubernetes $CONDA_KUBERNETES from conda-forge; make testbed-newest gets $(kubernetes_version)"
+    say "using Kubernetes $CONDA_KUBERNETES from conda-forge; TESTBED_K8S=newest e2e/testbed build gets $(kubernetes_version)"
     links=$(conda_dir "$1")
     mkdir -p "$links"
     # The etcd of conda-forge (3.4.16) cannot stream lists. With it, each new pod of the demo takes up to a minute.

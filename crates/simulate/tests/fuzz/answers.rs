@@ -68,7 +68,7 @@ enum Fate {
 pub fn run(first: u64, clusters: u64) -> Result<String, String> {
     let mut fates = Vec::new();
     for seed in first..first + clusters {
-        let again = |why| format!("FAILED {why}\nagain: make answers CLUSTERS=1 SEED={seed}");
+        let again = |why| format!("FAILED {why}\nagain: make simulate NAME=answers CLUSTERS=1 SEED={seed}");
         let (found, advised) = play(seed, &BTreeSet::new()).map_err(again)?;
         fates.extend(found);
         if !advised.is_empty() {

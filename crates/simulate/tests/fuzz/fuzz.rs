@@ -167,7 +167,7 @@ impl Failure {
         let (_, violation) = (self.try_out)(&smallest);
         let violation = violation.as_ref().unwrap_or(&self.violation);
         format!(
-            "\n{}\n\n{}\n\nFAILED {violation}\nfound with {}, made smaller: {}; again: make fuzz STEPS=1 SEED={}",
+            "\n{}\n\n{}\n\nFAILED {violation}\nfound with {}, made smaller: {}; again: make simulate NAME=fuzz STEPS=1 SEED={}",
             trace[skip..].join("\n"),
             smallest.describe(),
             self.scenario.size(),

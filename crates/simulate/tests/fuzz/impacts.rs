@@ -35,7 +35,7 @@ pub fn compare(first: u64, clusters: u64) -> Result<String, String> {
         let (mut world, workloads, plan) = draw(seed);
         total += workloads.len();
         let named = named(&world, &plan);
-        let again = format!("again: make impacts CLUSTERS=1 SEED={seed}");
+        let again = format!("again: make simulate NAME=impacts CLUSTERS=1 SEED={seed}");
         let mut observer = Observer::new(Sight::Timely);
         let down = run(&mut world, &mut observer, &workloads, &plan)
             .map_err(|why| format!("FAILED {why}\n{again}"))?;

@@ -31,7 +31,7 @@ pub fn compare(first: u64, clusters: u64) -> Result<String, String> {
         let scenario = draw(seed);
         let nodes = drain(&scenario).map_err(|why| {
             format!(
-                "{}\n{}\nFAILED {why}\nagain: make beside-kubectl CLUSTERS=1 SEED={seed}",
+                "{}\n{}\nFAILED {why}\nagain: make simulate NAME=beside-kubectl CLUSTERS=1 SEED={seed}",
                 scenario.describe(),
                 run_traced(&scenario).trace.join("\n")
             )

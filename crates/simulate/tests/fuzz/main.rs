@@ -1,7 +1,6 @@
-//! Random clusters, plans and faults in the simulation. `docs/development/testing.md` explains each suite.
+//! Random clusters, plans and faults in the simulation.
 //!
-//! `cargo test --workspace --test fuzz -- year` runs one of the [`SUITES`], and so does the make target with its name. A failure
-//! prints its seed, and the same seed fails again.
+//! `make simulate NAME=year` runs one of the [`SUITES`]. A failure prints its seed, and the same seed fails again.
 
 #![allow(
     clippy::expect_used,
@@ -64,33 +63,135 @@ use outlook::Outlooks;
 /// A run with so many steps must have tested each rule.
 const LONG_RUN: u64 = 1_000_000;
 
-/// A test. It returns whether it has passed, and a variable changes its size.
-type Suite = fn() -> bool;
+/// A simulation with a judge.
+struct Suite {
+    name: &'static str,
+    about: &'static str,
+    /// The variable that sets its size.
+    unit: &'static str,
+    /// Its size in `make test`, and with `LONG`.
+    sizes: (u64, u64),
+    /// Runs it with a size, and returns whether it has passed.
+    passes: fn(u64) -> bool,
+}
 
-const SUITES: &[(&str, Suite)] = &[
-    ("fuzz", || invariants_hold(number("STEPS").unwrap_or(50_000))),
-    ("outlooks", || outlooks(clusters(500))),
-    ("beside-kubectl", || report(&kubectl::compare(seed(), clusters(40)))),
-    ("beside-loop", || report(&beside_loop::compare(seed(), clusters(20)))),
-    ("rolls", || report(&rolls::run(seed(), clusters(60)))),
-    ("answers", || report(&answers::run(seed(), clusters(20)))),
-    ("impacts", || report(&impacts::compare(seed(), clusters(40)))),
-    ("outages", || report(&outages::run(seed(), clusters(40)))),
-    ("losses", || report(&losses::run(seed(), clusters(10)))),
-    ("moves", || report(&moves::run(seed(), clusters(40)))),
-    ("restarts", || report(&restarts::run(seed(), clusters(40)))),
-    ("incidents", || report(&incidents::run(seed(), number("DAYS").unwrap_or(1)))),
-    ("year", || report(&year::run(seed(), number("YEARS").unwrap_or(1), number("WEEKS").unwrap_or(52)))),
-    #[cfg(feature = "planted")]
-    ("fuzz-planted", || planted::are_noticed(&std::env::var("PLANTED").unwrap_or_default())),
+const SUITES: &[Suite] = &[
+    Suite {
+        name: "fuzz",
+        about: "checks the invariants after each step of random drains with faults",
+        unit: "STEPS",
+        sizes: (20_000, LONG_RUN),
+        passes: invariants_hold,
+    },
+    Suite {
+        name: "outlooks",
+        about: "checks what the controller predicts for waiting pods",
+        unit: "CLUSTERS",
+        sizes: (150, 20_000),
+        passes: outlooks,
+    },
+    Suite {
+        name: "beside-kubectl",
+        about: "checks that a plan empties each node that kubectl drain can empty",
+        unit: "CLUSTERS",
+        sizes: (10, 2_000),
+        passes: |clusters| report(&kubectl::compare(seed(), clusters)),
+    },
+    Suite {
+        name: "beside-loop",
+        about: "compares the outages of reboots by a plan and by a plain loop",
+        unit: "CLUSTERS",
+        sizes: (5, 500),
+        passes: |clusters| report(&beside_loop::compare(seed(), clusters)),
+    },
+    Suite {
+        name: "karpenter",
+        about: "lets a plan say when Karpenter replaces nodes, with good and bad images",
+        unit: "CLUSTERS",
+        sizes: (5, 500),
+        passes: |clusters| report(&rolls::run(seed(), clusters)),
+    },
+    Suite {
+        name: "answers",
+        about: "compares what each preview, the status and the Events say with the run",
+        unit: "CLUSTERS",
+        sizes: (5, 2_000),
+        passes: |clusters| report(&answers::run(seed(), clusters)),
+    },
+    Suite {
+        name: "impacts",
+        about: "compares the predicted impact of a plan with its run",
+        unit: "CLUSTERS",
+        sizes: (10, 2_000),
+        passes: |clusters| report(&impacts::compare(seed(), clusters)),
+    },
+    Suite {
+        name: "outages",
+        about: "checks that no workload loses all its pods for good while replacements fail",
+        unit: "CLUSTERS",
+        sizes: (10, 2_000),
+        passes: |clusters| report(&outages::run(seed(), clusters)),
+    },
+    Suite {
+        name: "losses",
+        about: "checks that no way to leave a node loses what nobody has allowed",
+        unit: "CLUSTERS",
+        sizes: (1, 200),
+        passes: |clusters| report(&losses::run(seed(), clusters)),
+    },
+    Suite {
+        name: "moves",
+        about: "moves pods for two drainers, beside rollouts, autoscalers and kills",
+        unit: "CLUSTERS",
+        sizes: (40, 2_000),
+        passes: |clusters| report(&moves::run(seed(), clusters)),
+    },
+    Suite {
+        name: "restarts",
+        about: "lets two plans and unblock --restart empty one pool",
+        unit: "CLUSTERS",
+        sizes: (10, 2_000),
+        passes: |clusters| report(&restarts::run(seed(), clusters)),
+    },
+    Suite {
+        name: "incidents",
+        about: "judges patch days on which one thing goes wrong; ONLY=word chooses that thing",
+        unit: "DAYS",
+        sizes: (1, 30),
+        passes: |days| report(&incidents::run(seed(), days)),
+    },
+    Suite {
+        name: "year",
+        about: "lets the shipped plans share a cluster for years of WEEKS=52 weeks, or 8 without LONG",
+        unit: "YEARS",
+        sizes: (1, 30),
+        passes: |years| {
+            report(&year::run(seed(), years, number("WEEKS").unwrap_or(if is_long() { 52 } else { 8 })))
+        },
+    },
 ];
+
+/// The name of the other test program, which gets the same arguments.
+const SEARCH: &str = "search";
+
+impl Suite {
+    fn size(&self) -> u64 {
+        number(self.unit).unwrap_or(if is_long() { self.sizes.1 } else { self.sizes.0 })
+    }
+}
+
+fn is_long() -> bool {
+    std::env::var_os("LONG").is_some_and(|value| !value.is_empty())
+}
+
+fn list() {
+    for suite in SUITES {
+        println!("{:<15} {} [{}={}]", suite.name, suite.about, suite.unit, suite.size());
+    }
+}
 
 fn seed() -> u64 {
     number("SEED").unwrap_or_else(random)
-}
-
-fn clusters(default: u64) -> u64 {
-    number("CLUSTERS").unwrap_or(default)
 }
 
 /// Returns a number from an environment variable.
@@ -148,21 +249,28 @@ fn report(result: &Result<String, String>) -> bool {
 }
 
 fn main() -> ExitCode {
-    let all: Vec<&str> = SUITES.iter().map(|(name, _)| *name).collect();
     let asked: Vec<String> = std::env::args().skip(1).collect();
-    if let Some(unknown) = asked.iter().find(|name| !all.contains(&name.as_str())) {
-        eprintln!("there is no suite {unknown}; the suites are: {}", all.join(" "));
+    if asked == ["--list"] {
+        list();
+        return ExitCode::SUCCESS;
+    }
+    #[cfg(feature = "planted")]
+    if asked == ["planted"] {
+        let are_noticed = planted::are_noticed(&std::env::var("PLANTED").unwrap_or_default());
+        return if are_noticed { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+    }
+    let is_known = |name: &str| name == SEARCH || SUITES.iter().any(|suite| suite.name == name);
+    if let Some(unknown) = asked.iter().find(|name| !is_known(name)) {
+        eprintln!("there is no simulation {unknown}; make simulate NAME=--list shows all");
         return ExitCode::from(2);
     }
     let mut exit = ExitCode::SUCCESS;
-    for (name, passes) in
-        SUITES.iter().filter(|(name, _)| asked.is_empty() || asked.iter().any(|it| it == name))
-    {
+    for suite in SUITES.iter().filter(|suite| asked.is_empty() || asked.iter().any(|it| it == suite.name)) {
         coverage::reset();
-        if passes() {
-            println!("test {name} ... ok");
+        if (suite.passes)(suite.size()) {
+            println!("test {} ... ok", suite.name);
         } else {
-            println!("test {name} ... FAILED");
+            println!("test {} ... FAILED", suite.name);
             exit = ExitCode::FAILURE;
         }
     }

@@ -54,8 +54,8 @@ struct Run {
 pub fn run(first: u64, clusters: u64) -> Result<String, String> {
     let (mut moves, mut removals) = (0, 0);
     for seed in first..first + clusters {
-        let run =
-            play(seed).map_err(|why| format!("FAILED {why}\nagain: make moves CLUSTERS=1 SEED={seed}"))?;
+        let run = play(seed)
+            .map_err(|why| format!("FAILED {why}\nagain: make simulate NAME=moves CLUSTERS=1 SEED={seed}"))?;
         moves += run.hand_overs.len();
         removals += run.removals;
     }

@@ -29,7 +29,7 @@ pub fn run(first: u64, clusters: u64) -> Result<String, String> {
         let before: Vec<usize> = workloads.iter().map(|workload| ready(&world, workload)).collect();
         world.apply(ScenarioStep::CreatePlan(Box::new(plan)));
         let until = later(world.now(), RUNS);
-        let again = format!("again: make outages CLUSTERS=1 SEED={seed}");
+        let again = format!("again: make simulate NAME=outages CLUSTERS=1 SEED={seed}");
         let mut observer = Observer::new(Sight::Timely);
         while world.step(until) {
             observer.look(&mut world).map_err(|why| format!("FAILED {why}\n{again}"))?;

@@ -47,8 +47,9 @@ struct Run {
 pub fn run(first: u64, clusters: u64) -> Result<String, String> {
     let (mut moves, mut restarts) = (0, 0);
     for seed in first..first + clusters {
-        let run =
-            play(seed).map_err(|why| format!("FAILED {why}\nagain: make restarts CLUSTERS=1 SEED={seed}"))?;
+        let run = play(seed).map_err(|why| {
+            format!("FAILED {why}\nagain: make simulate NAME=restarts CLUSTERS=1 SEED={seed}")
+        })?;
         moves += run.moved.len();
         restarts += run.restarted.len();
     }

@@ -64,7 +64,7 @@ pub fn run(first: u64, pools: u64) -> Result<String, String> {
         let image = roll.image;
         roll.judge().map_err(|why| {
             format!(
-                "FAILED {image:?}: {why}\n{:#?}\nagain: make rolls CLUSTERS=1 SEED={seed} TRACE=chat",
+                "FAILED {image:?}: {why}\n{:#?}\nagain: make simulate NAME=karpenter CLUSTERS=1 SEED={seed} TRACE=chat",
                 roll.problems()
             )
         })?;

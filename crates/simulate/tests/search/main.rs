@@ -1,6 +1,6 @@
 //! A search of all interleavings of the real planner, the agent's real decision, a command and a person.
 //!
-//! `make search [DISTURBANCES=2] [ONLY=word]` checks the promises of the manual, and prints the shortest way to break one.
+//! `make simulate NAME=search` checks the promises of the manual, and prints the shortest way to break one.
 //! `docs/development/testing.md` says what the search does not cover.
 
 #![allow(clippy::expect_used, clippy::indexing_slicing, reason = "what must be there in a test may end it")]
@@ -27,15 +27,45 @@ mod state;
 
 use std::process::ExitCode;
 
+/// The setups of `make test`. Each takes seconds without optimization.
+const SHORT: [&str; 6] = [
+    "moves, one helper",
+    "two plans reboot a node",
+    "weekly reboots and a drain",
+    "a Job reboots a node",
+    "a failing disk and a reboot",
+    "a kernel that does not boot",
+];
+
 fn main() -> ExitCode {
-    let variable = |name| std::env::var(name).ok().filter(|text| !text.is_empty());
+    let asked: Vec<String> = std::env::args().skip(1).collect();
     #[cfg(feature = "planted")]
-    if variable("PLANTED").is_some() {
+    if asked == ["planted"] {
         return if planted::are_found() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
     }
-    let disturbances =
-        variable("DISTURBANCES").map_or(1, |text| text.parse().expect("a number in DISTURBANCES"));
-    let is_chosen = |name: &str| name.contains(&variable("ONLY").unwrap_or_default());
+    if asked == ["--list"] {
+        let about = "searches all interleavings of plans, a command, the reboot component and a person";
+        println!("{:<15} {about} [DISTURBANCES=1 ONLY=word]", "search");
+    }
+    if asked.is_empty() || asked.iter().any(|name| name == "search") {
+        search_all()
+    } else {
+        ExitCode::SUCCESS
+    }
+}
+
+fn search_all() -> ExitCode {
+    let variable = |name| std::env::var(name).ok().filter(|text| !text.is_empty());
+    let (is_long, only) = (variable("LONG").is_some(), variable("ONLY"));
+    let disturbances = match variable("DISTURBANCES") {
+        Some(text) => text.parse().expect("a number in DISTURBANCES"),
+        None if is_long => 2,
+        None => 1,
+    };
+    let is_chosen = |name: &str| match &only {
+        Some(word) => name.contains(word),
+        None => is_long || SHORT.contains(&name),
+    };
     let (mut exit, mut searched) = (ExitCode::SUCCESS, 0);
     let mut report = |name: &str, disturbances: u8, result: Result<usize, String>| {
         searched += 1;
@@ -63,7 +93,7 @@ fn main() -> ExitCode {
         searched > 0,
         "ONLY matches no name in setups.rs, moves.rs or restarts.rs of crates/simulate/tests/search"
     );
-    let rules = coverage::table(promises::RULES, variable("ONLY").is_none());
+    let rules = coverage::table(promises::RULES, is_long && only.is_none());
     println!("{}", rules.as_ref().unwrap_or_else(|failure| failure));
     if rules.is_ok() { exit } else { ExitCode::FAILURE }
 }

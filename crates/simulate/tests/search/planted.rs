@@ -36,7 +36,7 @@ pub fn are_found() -> bool {
     for &(error, words, name) in ERRORS {
         plant(error as u8);
         let setup = || setups::all().into_iter().find(|setup| setup.name.contains(name)).expect("the setup");
-        // `make search` has as many disturbances.
+        // The long search has as many disturbances.
         let most = setup().kind.disturbances(2);
         let way = (0..=most).find_map(|disturbances| search::run(setup(), disturbances).err());
         found += usize::from(way.is_some());

@@ -8,8 +8,8 @@
 //!
 //! | exception | rule |
 //! | --- | --- |
-//! | The time for which a person has paused the plan is not counted. | `docs/reference/operations.md#suspend-a-plan`: a node in progress stays cordoned. |
-//! | The second point does not apply if the loop has taken all pods of a workload with several replicas. | `docs/reference/blocked-pods.md#the-last-ready-pod`: the plan keeps the last Ready pod. |
+//! | The time for which a person has paused the plan is not counted. | `docs/reference/drainplan.md#suspend-a-plan`: a node in progress stays cordoned. |
+//! | The second point does not apply if the loop has taken all pods of a workload with several replicas. | `docs/reference/drainplan.md#the-last-ready-pod`: the plan keeps the last Ready pod. |
 
 mod script;
 mod site;
@@ -45,7 +45,7 @@ pub fn compare(first: u64, clusters: u64) -> Result<String, String> {
     let (mut by_plan, mut by_loop, mut unharmed) = (Duration::ZERO, Duration::ZERO, 0);
     let mut wrong = Vec::new();
     for seed in first..first + clusters {
-        let again = format!("again: make beside-loop CLUSTERS=1 SEED={seed} TRACE=chat");
+        let again = format!("again: make simulate NAME=beside-loop CLUSTERS=1 SEED={seed} TRACE=chat");
         let (theirs, replicated) = with_loop(seed);
         let ours = with_plan(seed).map_err(|why| format!("FAILED {why}\n{again}"))?;
         for (workload, time) in &ours.outages {

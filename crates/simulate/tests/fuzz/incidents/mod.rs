@@ -22,7 +22,7 @@ pub fn run(first: u64, seeds: u64) -> Result<String, String> {
         let name = format!("{incident:?}");
         let (mut most, mut in_vain) = (0, 0);
         for seed in first..first + seeds {
-            let again = format!("make incidents DAYS=1 SEED={seed} ONLY={name} TRACE=chat");
+            let again = format!("make simulate NAME=incidents DAYS=1 SEED={seed} ONLY={name} TRACE=chat");
             let mut observer = Observer::new(Sight::Timely);
             let outcome = Day::new(incident, seed)
                 .play(&mut observer)

@@ -48,7 +48,7 @@ impl Surges {
         self.ready_before.entry(deployment.uid.clone()).or_insert(before);
         let extra = cluster.extra_pods_of(&deployment.uid).count();
         hold(WITHIN_SURGE, extra <= deployment.surge.max as usize, || {
-            format!("{} has {extra} extra pods, and allows {}", deployment.name, deployment.surge.max)
+            format!("{} has {extra} moving pods, and allows {}", deployment.name, deployment.surge.max)
         })
     }
 

@@ -20,7 +20,7 @@ pub fn run(first: u64, clusters: u64) -> Result<String, String> {
     let (mut failures, mut moved) = (Vec::new(), 0);
     for (number, (name, way, plan)) in (0..).zip(&ways) {
         let trial = |seed: u64| {
-            let again = format!("again: make losses CLUSTERS=1 SEED={seed}");
+            let again = format!("again: make simulate NAME=losses CLUSTERS=1 SEED={seed}");
             Trial::draw(seed * 1000 + number, *way, plan)
                 .play()
                 .map_err(|why| format!("FAILED {name}: {why}; {again}"))

@@ -101,6 +101,9 @@ impl Failure {
             |scenario: &Scenario| try_out(scenario).1.is_some_and(|confused| confused.rule == rule);
         let smallest = self.scenario.shrunk(confuses);
         let confused = try_out(&smallest).1.unwrap_or_else(|| self.confused.clone());
-        format!("\n{smallest}\n\nFAILED {confused}\nagain: make outlooks CLUSTERS=1 SEED={}", self.seed)
+        format!(
+            "\n{smallest}\n\nFAILED {confused}\nagain: make simulate NAME=outlooks CLUSTERS=1 SEED={}",
+            self.seed
+        )
     }
 }

@@ -240,7 +240,7 @@ impl Year {
             self.give_the_database_nodes();
         }
         match happening {
-            // Promise 3 does not cover the deletion of a broken Node, so the cloud waits until the version is corrected. Case 481 tests that limit.
+            // Promise 3 does not cover the deletion of a broken Node, so the cloud waits until the version is corrected. The case `two_lost_nodes_stop_the_plan_until_a_person_accepts` tests that limit.
             Happening::Step(ScenarioStep::DeleteNode(name))
                 if self.broken.as_ref().is_some_and(|broken| broken.contains(&name)) =>
             {

@@ -36,7 +36,7 @@ pub fn run(first: u64, years: u64, weeks: u64) -> Result<String, String> {
         play(&mut year, &mut observer, &mut Judge::new(&mut figures)).map_err(
             |Wrong(promise, message)| {
                 format!(
-                    "{promise}: {message} (at {}; make year YEARS=1 WEEKS={weeks} SEED={seed} TRACE=chat)",
+                    "{promise}: {message} (at {}; make simulate NAME=year YEARS=1 WEEKS={weeks} SEED={seed} TRACE=chat)",
                     year.world.now()
                 )
             },
