@@ -2,7 +2,7 @@
 
 use crate::forecast::question::strategy::{NewNodes, Strategy, percent};
 
-const SOURCE: &str = "https://github.com/kubernetes-sigs/karpenter/tree/v1.14.1/pkg/controllers/disruption";
+const SOURCE: &str = "https://github.com/kubernetes-sigs/karpenter/tree/v1.16.0/pkg/controllers/disruption";
 
 pub fn drift() -> Strategy {
     Strategy {
