@@ -62,33 +62,29 @@ spec:
               nodes afterwards.
             properties:
               afterDrain:
-                description: "What happens to a node after its drain: which maintenance the plan waits for, and whether the plan uncordons the node."
+                description: What happens to a node after its drain.
                 properties:
                   awaitNodePods:
                     description: |-
-                      If true, the plan waits for the node's DaemonSet pods and static pods after a reboot, an upgrade or a release. Each of these
-                      pods that was Ready before must be Ready again. The node must also have its CPUs, its memory and its extended resources
-                      again, such as nvidia.com/gpu. After a deletion or a replacement, the new nodes need these DaemonSet pods. See docs/reference/failures.md#when-a-node-is-back. Default: true.
+                      If true, a node is back from its maintenance only when its DaemonSet pods and static pods are Ready again. It must also have its
+                      devices, CPUs and memory. New nodes that replace it need the same DaemonSet pods. See
+                      docs/reference/drainplan.md#when-a-node-is-back. Default: true.
                     type: boolean
                   awaitVolumesDetached:
                     description: |-
-                      If true, a node counts as empty only when its volumes are detached. The plan ignores the volumes of pods that stay on the
-                      node, such as DaemonSet pods. An attachment that neither a pod nor the kubelet uses only causes the warning
-                      UnusedAttachment. Default: true.
+                      If true, a node counts as empty only when its volumes are detached. Unused attachments and the volumes of pods that stay, such as
+                      DaemonSet pods, do not count. Default: true.
                     type: boolean
                   kubeletVersion:
                     description: |-
-                      The version that each kubelet must have after its upgrade. This field needs waitFor: Upgrade. A version without a suffix
-                      matches any suffix: v1.35.2 matches v1.35.2+k3s1. The plan does not drain a node that already has this version or a newer
-                      version. See docs/guides/maintenance.md#upgrade-to-a-version. No default.
+                      The version that each kubelet must have, with waitFor: Upgrade. The plan does not drain a node that has this version or a newer one.
+                      v1.35.2 also matches v1.35.2+k3s1. See docs/guides/maintenance.md#upgrade-to-a-version. No default.
                     maxLength: 63
                     type: string
                   leaveLoadBalancers:
                     description: |-
-                      How long external load balancers get to remove a node before its maintenance begins, and to add it again afterwards, such as
-                      3m. The plan sets the label node.kubernetes.io/exclude-from-external-load-balancers, and removes the label when the
-                      maintenance ends. Pods of a Service with externalTrafficPolicy: Local are evicted only after this time. This field needs
-                      waitFor. See docs/reference/gates.md#autoscalers-and-load-balancers. No default.
+                      How long external load balancers get to remove a node before its maintenance, and to add it again afterwards. This field needs
+                      waitFor. See docs/reference/drainplan.md#autoscalers-and-load-balancers. No default.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -115,25 +111,24 @@ spec:
                       default is Uncordon.
 
                       Possible enum values:
-                       - `KeepCordoned`: Leave the node cordoned. The annotation drainplan.dev/kept-cordoned names the plan.
-                       - `Uncordon`: Uncordon the node, unless a person has cordoned it, or another plan keeps it out for a fault.
+                       - `KeepCordoned`: Leave the node cordoned.
+                       - `Uncordon`: Uncordon the node, unless a person has cordoned it, or another plan keeps it cordoned for a fault.
                     enum:
                     - KeepCordoned
                     - Uncordon
                     type: string
                   waitFor:
                     description: |-
-                      The maintenance to wait for on each empty node. This field does not cause the maintenance: a Job, the reboot component or
-                      your own tool has to do the work. During the maintenance, the node has the label drainplan.dev/state=drained. Default:
-                      Nothing.
+                      The maintenance to wait for on each empty node, which has the label drainplan.dev/state=drained meanwhile. A Job, the reboot
+                      component or your own tool has to do the work. Default: Nothing.
 
                       Possible enum values:
-                       - `Nothing`: Wait for no maintenance. A node is done when it is empty.
+                       - `Nothing`: A node is done when it is empty.
                        - `Release`: Wait until somebody annotates the node with drainplan.dev/release=PLAN, where PLAN is the name of the plan.
                        - `Reboot`: Wait until the node has a new boot ID and is Ready.
-                       - `Upgrade`: Wait until the kubelet has afterDrain.kubeletVersion and the node is Ready. If that field is not set, any change of the version counts.
+                       - `Upgrade`: Wait until the node is Ready with afterDrain.kubeletVersion. Without that field, any change of the version counts.
                        - `Deletion`: Wait until the Node object is deleted.
-                       - `Replacement`: Let Karpenter replace the node. The plan keeps Karpenter away from each drifted node until its turn, and evicts no pod itself. See docs/guides/karpenter.md.
+                       - `Replacement`: Let Karpenter replace each drifted node in its turn. The plan evicts no pod itself. See docs/guides/karpenter.md.
                     enum:
                     - Nothing
                     - Release
@@ -178,9 +173,7 @@ spec:
                           0s for none
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     name:
-                      description: >-
-                        Name of the check in messages. The name must be unique, and may have lower-case
-                        letters, digits and dashes.
+                      description: A unique name for messages, of lower-case letters, digits and dashes.
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
@@ -388,38 +381,35 @@ spec:
                   rule: "!(true) || (oldSelf.hasValue() && self == oldSelf.value())"
               jobs:
                 description: |-
-                  Jobs that prepare, maintain and test each node. Each value is the name of a suspended CronJob, which serves as the
-                  template of the Job. The CronJobs are in the namespace that the controller's flag --jobs-namespace names. This field needs
-                  the component manifests/components/jobs.
+                  Jobs that prepare, maintain and test each node. Each value names a suspended CronJob in the controller's --jobs-namespace, which is
+                  the template of the Job. This field needs the component manifests/components/jobs. See docs/guides/maintenance.md#run-jobs.
                 properties:
                   afterReturn:
                     description: |-
-                      Name of the CronJob whose Job runs after the maintenance, before the plan uncordons the node. The Job also runs when the
-                      plan gives up a node after beforeDrain, so that the Job can undo the preparation. If the Job fails, the run ends. No
-                      default.
+                      The CronJob whose Job runs after the maintenance, before the plan uncordons the node. The Job also runs if the plan gives up a node
+                      after beforeDrain. If the Job fails, the run ends. No default.
                     maxLength: 52
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                   beforeDrain:
-                    description: |-
-                      Name of the CronJob whose Job runs before the plan cordons the node. The Job's time counts toward timeouts.node. If the
-                      Job fails, the node fails. No default.
+                    description: >-
+                      The CronJob whose Job runs before the plan cordons the node, within
+                      timeouts.node. If the Job fails, the node fails. No default.
                     maxLength: 52
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                   maintenance:
-                    description: |-
-                      Name of the CronJob whose Job runs when the node is empty. The Job's time counts toward timeouts.maintenance. If the Job
-                      fails, the run ends. No default.
+                    description: >-
+                      The CronJob whose Job runs when the node is empty, within timeouts.maintenance.
+                      If the Job fails, the run ends. No default.
                     maxLength: 52
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                 type: object
               maxFailedNodes:
                 description: |-
-                  How many nodes may fail before the plan ends its run, which is one pass over its nodes. For example, with 1 the second
-                  failed node ends the run at once. The value is a number, or a percentage of the nodes of the run, rounded down. Even one
-                  failed node makes the result Failed. A failed maintenance always ends the run, whatever this field says. Default: 100%.
+                  How many nodes may fail before the run ends early, as a number or a percentage, rounded down. With 1, the second failed node ends
+                  the run. A failed maintenance always ends the run. Default: 100%.
                 maxLength: 4
                 x-kubernetes-int-or-string: true
                 x-kubernetes-validations:
@@ -430,19 +420,16 @@ spec:
                 properties:
                   maxSignalled:
                     description: |-
-                      How many of the selected nodes may report a fault by a condition or a taint of nodes.when. While more nodes report a fault,
-                      the plan starts no node, because the fault detector may be wrong. Nodes that the plan keeps cordoned (state KeptOut) count
-                      too. A plan with repeat: WhenNeeded also keeps at most this many nodes cordoned for labels. The value is a number, or a
-                      percentage, rounded up: 20% of 12 nodes is 3 nodes. See docs/reference/standing-plans.md#too-many-signals-stop-the-plan. Default: 20%.
+                      How many of the selected nodes may have a fault, which is a condition or a taint of nodes.when. While more nodes have one, the plan
+                      starts no node. The value is a number, or a percentage, rounded up. See docs/reference/drainplan.md#too-many-faults-stop-the-plan.
+                      Default: 20%.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%
                       rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
                   names:
-                    description: |-
-                      Selects the nodes by name. The plan drains the nodes in this order, unless pace sets another order. The plan does not start
-                      while a name is unknown, and it skips a node that is deleted later.
+                    description: Selects the nodes by name. The plan does not start while a name is unknown.
                     items:
                       maxLength: 253
                       minLength: 1
@@ -456,8 +443,8 @@ spec:
                     x-kubernetes-list-type: set
                   selector:
                     description: |-
-                      Selects the nodes by their labels. The plan drains the nodes in the order of their names, unless pace sets another order.
-                      The selector must not be empty. To select all nodes, require that the label kubernetes.io/hostname exists.
+                      Selects the nodes by their labels. The selector must not be empty. To select all nodes, require that the label
+                      kubernetes.io/hostname exists.
                     properties:
                       matchExpressions:
                         description: Requirements that must all match.
@@ -529,9 +516,7 @@ spec:
                         (has(self.matchLabels) && size(self.matchLabels) > 0) ||
                         (has(self.matchExpressions) && size(self.matchExpressions) > 0)
                   when:
-                    description: |-
-                      The plan drains a selected node only if the node has at least one of these conditions, taints or labels. See
-                      docs/reference/standing-plans.md. Default: drain all selected nodes.
+                    description: "The plan drains a selected node only if the node has one of these conditions, taints or labels. Default: drain all selected nodes."
                     items:
                       description: A condition, a taint or a label that says that a node needs maintenance.
                       properties:
@@ -549,8 +534,8 @@ spec:
                           type: string
                         for:
                           description: |-
-                            How long the controller must see the condition, taint or label without a break before the plan drains the node.
-                            Default: 5m for a condition or a taint, and 0s for a label.
+                            How long the condition, taint or label must last before the plan drains the node. Default: 5m for a condition or a taint, and 0s for
+                            a label.
                           maxLength: 20
                           type: string
                           x-kubernetes-validations:
@@ -568,13 +553,13 @@ spec:
                             rule: >-
                               self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
                         status:
-                          description: "The status that the condition must have: \"True\", \"False\" or \"Unknown\". Write the value in quotes. Default: \"True\"."
+                          description: "The status that the condition must have, in quotes: \"True\", \"False\" or \"Unknown\". Default: \"True\"."
                           maxLength: 7
                           type: string
                         taint:
-                          description: |-
-                            Key of a taint on the node. The effect of the taint does not matter. The taints that Kubernetes puts on dead nodes are
-                            refused.
+                          description: >-
+                            Key of a taint on the node, with any effect. The taints that Kubernetes puts on
+                            dead nodes are refused.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -607,12 +592,12 @@ spec:
                     type: array
                   whenCordoned:
                     description: |-
-                      What to do with a node that somebody else has cordoned, for example for a repair. Default: Drain; Skip with repeat:
-                      WhenNeeded, and in a plan with a maintenance and a selector.
+                      What to do with a node that somebody else has cordoned. Default: Drain; Skip with repeat: WhenNeeded, and in a plan with a
+                      maintenance and a selector.
 
                       Possible enum values:
-                       - `Drain`: Drain the node like the other nodes, and leave it cordoned afterwards. A plan with a maintenance reports a warning. A repeating plan still skips a node that another plan keeps cordoned.
-                       - `Skip`: Do not drain the node. If the node is still cordoned when all other nodes have ended, it gets the phase Skipped.
+                       - `Drain`: Drain the node, and leave it cordoned afterwards. A repeating plan still skips a node that another plan keeps cordoned.
+                       - `Skip`: Do not drain the node while it is cordoned.
                     enum:
                     - Drain
                     - Skip
@@ -638,13 +623,13 @@ spec:
                   rule: "!has(self.whenNone) || has(self.selector)"
               onNodeTimeout:
                 description: |-
-                  What to do with a node that still has pods when timeouts.node has passed. With Uncordon and with KeepCordoned, the node
-                  gets the phase Failed. Default: Uncordon; KeepCordoned if pods.whenBlocked is EvictOthers and repeat is not EachWindow.
+                  What to do with a node that still has pods after timeouts.node. Default: Uncordon; KeepCordoned if pods.whenBlocked is EvictOthers
+                  and repeat is not EachWindow.
 
                   Possible enum values:
-                   - `Uncordon`: Uncordon the node, unless it was cordoned before the plan started it.
-                   - `KeepCordoned`: Leave the node cordoned.
-                   - `DeletePods`: Delete the remaining pods past their PodDisruptionBudgets, but only one pod of each budget at a time. If the node still does not become empty, uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods. See docs/reference/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
+                   - `Uncordon`: Fail the node, and uncordon it unless it was cordoned before.
+                   - `KeepCordoned`: Fail the node, and leave it cordoned.
+                   - `DeletePods`: Delete the remaining pods past their PodDisruptionBudgets, one pod of each budget at a time. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true. If the node still does not become empty, uncordon it. This value needs the component manifests/components/delete-pods. See docs/reference/drainplan.md#delete-the-pods-at-the-deadline.
                    - `Return`: Deprecated name of Uncordon.
                    - `Keep`: Deprecated name of KeepCordoned.
                 enum:
@@ -663,12 +648,11 @@ spec:
                   rule: "!(self == 'Keep') || (oldSelf.hasValue() && self == oldSelf.value())"
               onWindowEnd:
                 description: |-
-                  What to do with nodes that are being drained when a window ends or an exclusion begins. See
-                  docs/reference/windows.md#the-end-of-a-window. Default: Uncordon.
+                  What to do with nodes that are being drained when a window ends or an exclusion begins. Default: Uncordon.
 
                   Possible enum values:
-                   - `Uncordon`: Uncordon these nodes, and drain them again in the next window.
-                   - `Finish`: Continue until these nodes are done, and start no other node.
+                   - `Uncordon`: Uncordon these nodes, and drain them again in the next window. A drain starts only if timeouts.node fits into the rest of the window.
+                   - `Finish`: Continue until these nodes are done. Drains start until the window closes.
                    - `Return`: Deprecated name of Uncordon.
                 enum:
                 - Uncordon
@@ -686,25 +670,24 @@ spec:
                 properties:
                   allowControlPlaneOutage:
                     description: |-
-                      If true, the plan may maintain the only control-plane node, or one of only two etcd members. The API server is down during
-                      the maintenance of that node. See docs/reference/gates.md#control-planes. Default: false.
+                      If true, the plan may take the only node with an API server, or an etcd member of at most two. The API server is down during the
+                      maintenance of that node. See docs/reference/drainplan.md#control-planes. Default: false.
                     type: boolean
                   awaitCapacity:
                     description: |-
-                      If true, a node waits while the cluster has no free capacity for its pods, if the nodes in progress will bring enough capacity
-                      back. So the plan may drain fewer nodes at once than maxConcurrentNodes allows. A node that stays cordoned or is deleted always
-                      waits for capacity, unless you write false. See docs/reference/pace.md#free-capacity. Default: false; true with order: Fastest.
+                      If true, a node waits if its pods do not fit on the other nodes now, but will fit when the nodes in progress are back. A node that
+                      stays cordoned or is deleted always waits for capacity, unless you write false. See docs/reference/drainplan.md#free-capacity.
+                      Default: false; true with order: Fastest.
                     type: boolean
                   awaitReplacements:
                     description: |-
-                      If true, the next node waits until the evicted pods are replaced: each affected workload must have as many available pods as
-                      before. A pod is available when it has been Ready for minReadySeconds. See docs/reference/pace.md#replacements. Default: true.
+                      If true, the next node waits until each workload has as many available pods as before its pods were evicted. The pods of Jobs do not
+                      count. Default: true.
                     type: boolean
                   canary:
                     description: |-
-                      Tests the maintenance on a few nodes first, the canaries. The other nodes start only when the canaries have stayed healthy
-                      for canary.soak. If this field is absent, the first node of a run with reboots, upgrades or maintenance Jobs still goes alone
-                      until it is back, unless the plan is only for faults. See docs/reference/pace.md#canaries. Default: one node without a soak.
+                      Tests the maintenance on a few nodes first, in each run. See docs/reference/drainplan.md#canaries. Default: one node without a soak
+                      for reboots, upgrades and maintenance Jobs, unless the plan is only for faults.
                     properties:
                       nodes:
                         description: "How many nodes are canaries. With 0, no node goes alone. Default: 1."
@@ -714,8 +697,8 @@ spec:
                         type: integer
                       soak:
                         description: |-
-                          How long each canary must stay healthy. The node, its DaemonSet pods and its static pods must stay Ready. A restart of one
-                          of these pods begins this time anew. Default: 1h.
+                          How long each canary must stay healthy before the other nodes start. A restart of one of its DaemonSet pods or static pods begins
+                          this time anew. Default: 1h.
                         maxLength: 20
                         type: string
                         x-kubernetes-validations:
@@ -726,9 +709,8 @@ spec:
                     type: object
                   maxConcurrentNodes:
                     description: |-
-                      How many nodes the plan may drain or maintain at once. The value is a number, or a percentage of the selected nodes. A
-                      percentage is rounded down, but allows at least 1 node: 25% of 10 nodes is 2 nodes. If the result is above 200, the plan
-                      uses 200 and reports a warning. Default: 1.
+                      How many nodes the plan may drain or maintain at once, at most 200. The value is a number, or a percentage of the selected nodes. A
+                      percentage is rounded down, but allows at least 1 node. Default: 1.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -736,9 +718,9 @@ spec:
                       rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
                   maxUnhealthyNodes:
                     description: |-
-                      How many nodes of the whole cluster may be unhealthy. While more nodes are unhealthy, the plan starts no node. A node is
-                      unhealthy if it is not Ready, or has memory, disk or PID pressure. The value is a number, or a percentage of all nodes,
-                      rounded up: 10% of 25 nodes is 3 nodes. The next node and the plan's nodes in maintenance do not count. Default: 10%.
+                      How many nodes of the whole cluster may be unhealthy. While more nodes are, the plan starts no node. A node is unhealthy if it is
+                      not Ready, or has memory, disk or PID pressure. The value is a number, or a percentage of all nodes, rounded up. The next node and
+                      the plan's nodes in maintenance do not count. Default: 10%.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -746,7 +728,7 @@ spec:
                       rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
                   order:
                     description: |-
-                      How the plan chooses the next node. See docs/reference/pace.md#many-nodes-at-once. Default: ByName.
+                      How the plan chooses the next node. Default: ByName.
 
                       Possible enum values:
                        - `ByName`: Follow the order of nodes.names. With nodes.selector, sort the nodes by name, and take those with the primary of a database last.
@@ -768,9 +750,8 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                   topologyKey:
                     description: |-
-                      Key of a node label that divides the nodes into groups. For example, with topology.kubernetes.io/zone the plan finishes all
-                      nodes of one zone before it starts the next zone. Nodes without the label form one group. Blocked nodes and other plans do
-                      not hold up the next group. No default.
+                      Key of a node label that divides the nodes into groups. With topology.kubernetes.io/zone, the plan finishes one zone before it
+                      starts the next. Nodes without the label form one group. Blocked nodes and other plans do not delay the next group. No default.
                     maxLength: 317
                     minLength: 1
                     type: string
@@ -787,8 +768,8 @@ spec:
                 properties:
                   daemonSetBudgets:
                     description: |-
-                      Whether to honor PodDisruptionBudgets (PDBs) that select DaemonSet pods. The plan does not evict DaemonSet pods, but a
-                      maintenance such as a reboot stops them. See docs/reference/gates.md#pdbs-for-daemonset-pods. Default: Honor.
+                      Whether to honor PodDisruptionBudgets (PDBs) that select DaemonSet pods, which a maintenance stops. See
+                      docs/reference/drainplan.md#pdbs-for-daemonset-pods. Default: Honor.
 
                       Possible enum values:
                        - `Honor`: Let a node wait until the PDBs allow its DaemonSet pods to be unavailable.
@@ -799,43 +780,40 @@ spec:
                     type: string
                   emptyDir:
                     description: |-
-                      Whether to evict all pods with emptyDir volumes, including those of future workloads. An eviction deletes the data in these
-                      volumes. To allow that only for some pods, use rules[].allow. See docs/reference/blocked-pods.md#data-on-the-node. Default: Refuse.
+                      Whether to evict all pods with emptyDir volumes, which deletes the data in these volumes. To allow that only for some pods, use
+                      rules[].allow. Default: Refuse.
 
                       Possible enum values:
                        - `Refuse`: Do not evict these pods. They block the drain of their node.
                        - `Evict`: Evict these pods.
-                       - `IfMarkedSafe`: Evict a pod only if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir volumes, or if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict is true.
+                       - `IfMarkedSafe`: Evict a pod if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict is true, or if cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir volumes.
                     enum:
                     - Refuse
                     - Evict
                     - IfMarkedSafe
                     type: string
                   gracePeriodSeconds:
-                    description: |-
-                      How many seconds each evicted pod gets to terminate. The value overrides the pod's terminationGracePeriodSeconds. No
-                      default.
+                    description: Overrides the terminationGracePeriodSeconds of each evicted pod. No default.
                     format: int64
                     minimum: 1.0
                     type: integer
                   protected:
                     description: |-
-                      Whether to honor the annotations that ask not to evict a pod: karpenter.sh/do-not-disrupt and
-                      cluster-autoscaler.kubernetes.io/safe-to-evict=false. The field also applies to pods with eviction responders. To
-                      evict only some of these pods, use rules[].allow. Default: Honor.
+                      Whether to honor the annotations karpenter.sh/do-not-disrupt and cluster-autoscaler.kubernetes.io/safe-to-evict=false. The field
+                      also applies to pods with eviction responders. Default: Honor.
 
                       Possible enum values:
-                       - `Honor`: Do not evict a pod that has one of these annotations.
-                       - `Ignore`: Evict the annotated pods like all other pods.
+                       - `Honor`: Do not evict the annotated pods.
+                       - `Ignore`: Evict the annotated pods.
                     enum:
                     - Honor
                     - Ignore
                     type: string
                   rules:
                     description: |-
-                      Rules that evict, skip or wait for certain pods, or allow a loss for them. A pod gets the action of the first matching rule that
-                      has one, and the order of the first matching rule that has one. Without an action, the plan follows the pod's label
-                      cluster.x-k8s.io/drain, if the label has the value skip or wait-completed.
+                      Rules that evict, skip or wait for certain pods, or allow a loss for them. A pod gets its action from the first matching rule that
+                      has one, and its order likewise. Without an action, the plan follows the pod's label cluster.x-k8s.io/drain, if its value is skip or
+                      wait-completed.
                     items:
                       description: What to do with the pods that match, and what they may lose.
                       properties:
@@ -845,9 +823,9 @@ spec:
 
                             Possible enum values:
                              - `Evict`: Evict these pods, even if their Job then fails. This action allows no loss of data.
-                             - `Skip`: Leave these pods on the node. The node counts as empty although they still run, unless its deletion would cost them something.
+                             - `Skip`: Leave these pods on the node. The node still counts as empty, unless its deletion would cost them something.
                              - `AwaitCompletion`: Wait until these pods have finished, instead of evicting them.
-                             - `AwaitOperator`: Cordon the node, and wait until the operator of these pods has moved them. timeouts.operator limits the wait. This action applies only if the PodDisruptionBudget of the pods never allows an eviction. Otherwise the plan evicts the pods.
+                             - `AwaitOperator`: Cordon the node, and wait until an operator has moved these pods. This action applies only if their PodDisruptionBudget never allows an eviction. Otherwise the plan evicts them.
                           enum:
                           - Evict
                           - Skip
@@ -856,8 +834,9 @@ spec:
                           type: string
                         allow:
                           description: |-
-                            What the pods that match the rule may lose. The lists of all matching rules add up. A pod that would lose anything else blocks
-                            its node. See docs/reference/blocked-pods.md#data-on-the-node. No default.
+                            What the matching pods may lose: EmptyDir, NodeData, Unmanaged or Protected. With Restart, the plan may restart them although their
+                            PodDisruptionBudget allows no eviction. The lists of all matching rules add up. See docs/reference/drainplan.md#data-on-the-node and
+                            docs/reference/moves.md#restarts. No default.
                           items:
                             description: |-
                               What a pod can lose in a drain.
@@ -867,7 +846,7 @@ spec:
                                - `NodeData`: The data in a hostPath or local volume, which the pod's replacement does not get.
                                - `Unmanaged`: The pod itself, because no controller creates it again.
                                - `Protected`: The protection by an annotation that forbids the pod's eviction.
-                               - `Restart`: The protection by a PodDisruptionBudget that never allows an eviction. The plan deletes the pods of that budget one at a time, unless their replacements can start first. See docs/reference/restarts.md.
+                               - `Restart`: The protection by a PodDisruptionBudget that never allows an eviction. The plan deletes the pods of that budget one at a time, unless their replacements can start first. See docs/reference/moves.md#restarts.
                             enum:
                             - EmptyDir
                             - NodeData
@@ -879,8 +858,8 @@ spec:
                           type: array
                         atMost:
                           description: |-
-                            How long the action AwaitCompletion waits, counted from when the plan starts the node. Then the plan evicts the pods, as
-                            their PodDisruptionBudgets allow. The value must be shorter than timeouts.node. No default.
+                            How long AwaitCompletion waits from the start of the node, before the plan evicts the pods. The value must be shorter than
+                            timeouts.node. No default.
                           maxLength: 20
                           type: string
                           x-kubernetes-validations:
@@ -1040,14 +1019,13 @@ spec:
                     type: array
                   surge:
                     description: |-
-                      Whether to start the replacement of a pod before its eviction, when its PodDisruptionBudget (PDB) can never allow that
-                      eviction, or is too slow for timeouts.node. No Deployment or PDB is changed. This field needs the component
-                      manifests/components/surge. See docs/reference/moves.md. Default: Never.
+                      Whether to move blocked pods of Deployments: the replacement starts first, so that the PodDisruptionBudget (PDB) allows the
+                      eviction. This field needs the component manifests/components/surge. See docs/reference/moves.md. Default: Never.
 
                       Possible enum values:
-                       - `Never`: Start no replacement first.
-                       - `WhenBlocked`: Start the replacement first if the PDB of a pod can never allow its eviction, or needs more than half of timeouts.node for the pods of one node. The plan leaves a Deployment alone that forbids extra pods, for example with the strategy Recreate.
-                       - `Singletons`: Work like WhenBlocked, and also start the replacement first for a Deployment that has only one replica and no PDB.
+                       - `Never`: Move no pod.
+                       - `WhenBlocked`: Move a pod if its PDB can never allow the eviction, or needs more than half of timeouts.node for the pods of one node.
+                       - `Singletons`: Also move the only pod of a Deployment without a PDB.
                     enum:
                     - Never
                     - WhenBlocked
@@ -1059,17 +1037,15 @@ spec:
 
                       Possible enum values:
                        - `AllAtOnce`: Evict all these pods at once. A workload whose replicas share a node is then down until they have started again.
-                       - `OneAtATime`: Evict one pod of each workload at a time. Evict the next pod when the replacement of the previous pod is Ready. The plan does not wait for a replacement that fits on no node, unless it knows of an autoscaler.
+                       - `OneAtATime`: Evict the next pod of a workload when the replacement of the previous one is Ready. The plan does not wait for a replacement that fits on no node, unless it knows of an autoscaler.
                     enum:
                     - AllAtOnce
                     - OneAtATime
                     type: string
                   unbudgetedWait:
                     description: |-
-                      How long the plan waits at most for a replacement pod to be Ready before it evicts the next pod of the workload. This field
-                      applies only with unbudgeted: OneAtATime. The last Ready pod of a workload stays longer while a replacement has failed. Unless
-                      you set this field, that pod also stays while a replacement is slow. See docs/reference/blocked-pods.md#the-last-ready-pod.
-                      Default: 2m.
+                      How long the plan waits at most for each replacement, with unbudgeted: OneAtATime. The last Ready pod of a workload can stay longer.
+                      See docs/reference/drainplan.md#the-last-ready-pod. Default: 2m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1081,8 +1057,7 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   unmanaged:
                     description: |-
-                      Whether to evict all pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. To allow that only for
-                      some pods, use rules[].allow. Default: Refuse.
+                      Whether to evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. Default: Refuse.
 
                       Possible enum values:
                        - `Refuse`: Do not evict these pods. They block the drain of their node.
@@ -1105,17 +1080,17 @@ spec:
                 type: object
               preflightOnly:
                 description: |-
-                  If true, the plan only checks whether its nodes can be drained, and writes the result to the status. The plan cordons no
-                  node and evicts no pod. Set the field to false to start the drain. Default: false.
+                  If true, the plan only checks whether its nodes can be drained, and writes the result to the status. Set the field to false to start
+                  the drain. Default: false.
                 type: boolean
               repeat:
                 description: |-
                   How often the plan runs. A run is one pass over the nodes of the plan. Default: Once.
 
                   Possible enum values:
-                   - `Once`: Run once, and then end the plan.
-                   - `EachWindow`: Start a new run each time a window opens, if the previous run has ended. This value needs windows with gaps between them, and excludes KeepCordoned.
-                   - `WhenNeeded`: Start a run whenever a node needs maintenance. nodes.when and afterDrain.kubeletVersion say which nodes need maintenance. If the plan has windows, a window must be open.
+                   - `Once`: Run once.
+                   - `EachWindow`: Start a run each time a window opens, if the previous run has ended. This value needs windows with gaps between them, and excludes KeepCordoned.
+                   - `WhenNeeded`: Start a run whenever a node matches nodes.when, or is older than afterDrain.kubeletVersion. If the plan has windows, one must be open. See docs/reference/drainplan.md#standing-plans.
                 enum:
                 - Once
                 - EachWindow
@@ -1123,18 +1098,14 @@ spec:
                 type: string
               suspend:
                 description: |-
-                  Pauses the plan. While this field is true, the plan starts no node, evicts no pod and orders no maintenance. A node that
-                  reaches its deadline because of the pause is Pending again. See docs/reference/operations.md#suspend-a-plan. Default: false.
+                  If true, the plan starts no node, evicts no pod and requests no maintenance. See docs/reference/drainplan.md#suspend-a-plan.
+                  Default: false.
                 type: boolean
               timeouts:
-                description: >-
-                  Time limits for the drain of a node, for its maintenance, for other waits, and
-                  for the whole plan.
+                description: Time limits for each node, and for the whole plan.
                 properties:
                   checks:
-                    description: |-
-                      How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the run
-                      fails. Waits in several windows add up. Default: 1h.
+                    description: "How long the plan waits for its checks to pass. After that the run fails. Waits in several windows add up. Default: 1h."
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1160,9 +1131,8 @@ spec:
                       rule: "!(true) || (oldSelf.hasValue() && self == oldSelf.value())"
                   idle:
                     description: |-
-                      How long the plan may be idle before its pending nodes fail. A plan is idle when no node is in progress and no node can
-                      start, for example because a PodDisruptionBudget blocks each remaining node. A value that you set must fit into each window.
-                      See docs/reference/gates.md#when-a-plan-idles. Default: the value of timeouts.node.
+                      How long the plan may be idle before its pending nodes fail: no node is in progress, and no node can start. A value that you set
+                      must fit into each window. See docs/reference/drainplan.md#when-a-plan-idles. Default: the value of timeouts.node.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1173,9 +1143,7 @@ spec:
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   maintenance:
-                    description: |-
-                      How long the maintenance of one node may take, such as a reboot, counted from when the node is empty. afterDrain.waitFor
-                      says what ends the maintenance. If the maintenance takes longer, the run fails. Default: 1h.
+                    description: "How long the maintenance of one node may take, counted from when the node is empty. After that the run fails. Default: 1h."
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1186,9 +1154,7 @@ spec:
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   node:
-                    description: |-
-                      How long the drain of one node may take, counted from when the plan starts the node. onNodeTimeout says what happens when
-                      this time has passed. Default: 15m.
+                    description: "How long the drain of one node may take. onNodeTimeout says what happens then. Default: 15m."
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1200,9 +1166,8 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   operator:
                     description: |-
-                      How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not react
-                      to the cordon within this time, the plan uncordons the node. It tries the node up to three times, and waits longer each
-                      time. See docs/reference/blocked-pods.md#pods-that-their-operators-move. Default: 5m.
+                      How long the plan waits for an operator to move its own pods, before it uncordons the node. See
+                      docs/reference/drainplan.md#pods-that-their-operators-move. Default: 5m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1213,9 +1178,9 @@ spec:
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   plan:
-                    description: |-
-                      How long the whole plan may take, counted from its start. In a plan that repeats, the limit applies to each run, and
-                      includes the time between its windows. No default.
+                    description: >-
+                      How long a run may take, including the time between its windows. After that the
+                      run fails. No default.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1226,9 +1191,7 @@ spec:
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   termination:
-                    description: |-
-                      How long deleted pods may take to terminate, counted from the deadline of their node. This field applies only with
-                      onNodeTimeout: DeletePods. Default: 10m.
+                    description: "How long deleted pods may take to terminate with onNodeTimeout: DeletePods, counted from the deadline of their node. Default: 10m."
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1243,16 +1206,14 @@ spec:
                 - message: "timeouts.handOff is an old name of timeouts.maintenance: set only timeouts.maintenance"
                   rule: "!(has(self.maintenance) && has(self.handOff))"
               windows:
-                description: |-
-                  Maintenance windows. The plan starts nodes only while a window is open. onWindowEnd says what happens to a drain when the
-                  window closes. See docs/reference/windows.md#maintenance-windows. Default: at any time.
+                description: "Maintenance windows. The plan starts nodes only while a window is open. Default: at any time."
                 items:
                   description: A maintenance window that opens on a schedule.
                   properties:
                     duration:
                       description: |-
-                        How long the window stays open. A window of 6h lasts six real hours, even if daylight saving time begins or ends meanwhile.
-                        The value must be at least timeouts.node, except with onWindowEnd: Finish.
+                        How long the window stays open, in real time even if the clocks change. The value must be at least timeouts.node, except with
+                        onWindowEnd: Finish.
                       maxLength: 20
                       type: string
                       x-kubernetes-validations:
@@ -1264,9 +1225,8 @@ spec:
                         rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                     schedule:
                       description: |-
-                        When the window opens, as five cron fields like in a CronJob: minute, hour, day of month, month and day of week. For
-                        example, 0 22 * * SAT is each Saturday at 22:00. SAT#1 is the first Saturday of the month, and SAT#L is the last Saturday.
-                        One of the two day fields must have a star.
+                        When the window opens, as five cron fields like in a CronJob, or a shortcut such as @daily. SAT#1 is the first Saturday of the
+                        month, and SAT#L is the last. One of the two day fields must have a star.
                       maxLength: 100
                       type: string
                       x-kubernetes-validations:
@@ -1471,9 +1431,7 @@ spec:
                 format: int32
                 type: integer
               awaitingChecksSince:
-                description: >-
-                  Since when the plan has waited for nothing but its checks. timeouts.checks
-                  counts from this time.
+                description: Since when the plan has waited only for its checks.
                 format: date-time
                 type: string
               awaitingTurnSince:
@@ -1484,16 +1442,13 @@ spec:
                 type: string
               blockedOn:
                 description: |-
-                  What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
-                  The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
-                  the value begins with the check. If a failed node stops the plan, the value names that node.
-                  If a preflight finds blocked nodes without such pods, the value is their number. While a plan waits, the value names what
-                  would block its next run.
+                  What blocks the plan or its next run: a PodDisruptionBudget, a reason such as LocalData, a check, a failed node, or a number of
+                  nodes. "+2" stands for two more.
                 type: string
               budgets:
                 description: >-
-                  The PodDisruptionBudgets (PDBs) that select waiting pods. The controller
-                  computes their numbers from the pods.
+                  The PodDisruptionBudgets that select waiting pods, with numbers that the
+                  controller computes from the pods.
                 items:
                   description: A PodDisruptionBudget that selects waiting pods.
                   properties:
@@ -1685,7 +1640,7 @@ spec:
                 format: int32
                 type: integer
               earlierRuns:
-                description: Up to nine runs before lastRun. The latest run is listed first.
+                description: Up to nine runs before lastRun, the latest first.
                 items:
                   description: A run that has ended.
                   properties:
@@ -1805,9 +1760,8 @@ spec:
                 type: array
               expectedEnd:
                 description: |-
-                  When the plan will end if nothing changes. The controller simulates the plan on a copy of the cluster, and repeats the
-                  simulation while the plan runs. The field is absent if a node is expected to fail, or if the cluster is too large
-                  to be simulated. `kubectl drainplan forecast` shows the details.
+                  When the plan will end if nothing changes. The field is absent if a node is expected to fail, or if the cluster is too large to be
+                  simulated.
                 format: date-time
                 type: string
               finishedAt:
@@ -1819,9 +1773,9 @@ spec:
                 format: date-time
                 type: string
               impact:
-                description: |-
-                  What the next run will cost even if it succeeds, with one entry for each kind. Only a plan that waits, or that has
-                  preflightOnly, has this field.
+                description: >-
+                  What the next run will cost even if it succeeds. Only a plan that waits, or
+                  that has preflightOnly, has this field.
                 items:
                   description: A risk that the plan takes in order to go on.
                   properties:
@@ -2061,9 +2015,7 @@ spec:
                 format: date-time
                 type: string
               lostCanaries:
-                description: |-
-                  Names of the canary nodes that were deleted before the end of pace.canary.soak. After three lost canaries, the plan starts
-                  no more nodes.
+                description: Names of the canaries that were deleted before the end of their soak.
                 items:
                   type: string
                 type: array
@@ -2089,9 +2041,7 @@ spec:
                   type: object
                 type: array
               missingNodes:
-                description: >-
-                  Names in spec.nodes.names that match no node. The plan waits until you correct
-                  the names or the nodes exist.
+                description: Names in spec.nodes.names that match no node.
                 items:
                   type: string
                 type: array
@@ -2111,9 +2061,7 @@ spec:
                   type: string
                 type: array
               moved:
-                description: |-
-                  The workloads whose pods this plan evicts. A workload stays in the list until it has as many available pods as it had
-                  Ready pods before.
+                description: The workloads that have not got back all the pods that this plan has evicted.
                 items:
                   description: >-
                     A workload that owns pods which the plan evicts. The status lists this owner
@@ -2377,9 +2325,9 @@ spec:
                 - total
                 type: object
               nodes:
-                description: |-
-                  All nodes in progress, and up to 100 other nodes. The other nodes have ended, are blocked, or wait because another plan or
-                  tool works on them.
+                description: >-
+                  All nodes in progress, and up to 100 nodes that have ended, are blocked, or
+                  wait for another plan or tool.
                 items:
                   description: A node of the plan.
                   properties:
@@ -2477,7 +2425,7 @@ spec:
                         bootedAgain:
                           description: >-
                             Whether the node was unhealthy after its reboot, and has booted again without a
-                            request.
+                            maintenance request.
                           type: boolean
                         capacity:
                           description: "Internal: the CPUs and the memory that the machine had when its reboot or upgrade began."
@@ -2549,12 +2497,12 @@ spec:
                             The value of afterDrain.waitFor with which the label or a Job has requested the maintenance.
 
                             Possible enum values:
-                             - `Nothing`: Wait for no maintenance. A node is done when it is empty.
+                             - `Nothing`: A node is done when it is empty.
                              - `Release`: Wait until somebody annotates the node with drainplan.dev/release=PLAN, where PLAN is the name of the plan.
                              - `Reboot`: Wait until the node has a new boot ID and is Ready.
-                             - `Upgrade`: Wait until the kubelet has afterDrain.kubeletVersion and the node is Ready. If that field is not set, any change of the version counts.
+                             - `Upgrade`: Wait until the node is Ready with afterDrain.kubeletVersion. Without that field, any change of the version counts.
                              - `Deletion`: Wait until the Node object is deleted.
-                             - `Replacement`: Let Karpenter replace the node. The plan keeps Karpenter away from each drifted node until its turn, and evicts no pod itself. See docs/guides/karpenter.md.
+                             - `Replacement`: Let Karpenter replace each drifted node in its turn. The plan evicts no pod itself. See docs/guides/karpenter.md.
                           enum:
                           - Nothing
                           - Release
@@ -2564,7 +2512,7 @@ spec:
                           - Replacement
                           type: string
                         paused:
-                          description: "Internal: whether spec.suspend holds back the drain or the maintenance."
+                          description: "Internal: whether spec.suspend delays the drain or the maintenance."
                           type: boolean
                         readySince:
                           description: Since when the node is Ready after its reboot, upgrade or release.
@@ -2598,7 +2546,7 @@ spec:
                         state:
                           description: |-
                             The state of the maintenance while the plan waits for the node: Empty, Requested or Returning, or Offered or Leaving if Karpenter
-                            replaces the node. See docs/reference/states.md#the-states-of-a-maintenance.
+                            replaces the node. See docs/reference/drainplan.md#the-states-of-a-maintenance.
                           type: string
                         taints:
                           description: "Internal: the keys of the other taints with NoSchedule or NoExecute that the node had. A new one delays its return."
@@ -2607,8 +2555,8 @@ spec:
                           type: array
                         targetVersion:
                           description: |-
-                            Internal: the value of afterDrain.kubeletVersion when the node was started. If the spec changes that version before the
-                            upgrade is requested, the node starts again. After the request, a plan with repeat: WhenNeeded still accepts this version.
+                            Internal: the value of afterDrain.kubeletVersion when the node was started. If the spec changes that version before the upgrade is
+                            requested, the node starts again. After the maintenance request, a plan with repeat: WhenNeeded still accepts this version.
                           type: string
                         uncordonedEarly:
                           description: |-
@@ -2760,9 +2708,9 @@ spec:
                         type: object
                       type: array
                     stage:
-                      description: >-
-                        The step that a node in progress has reached, such as Evicting or
-                        AwaitingReboot. docs/reference/states.md lists all stages.
+                      description: |-
+                        The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/reference/drainplan.md#stages lists all
+                        stages.
                       pattern: ^[A-Z][A-Za-z]{0,63}$
                       type: string
                     startedAt:
@@ -3069,7 +3017,7 @@ spec:
                             How much the problem matters.
 
                             Possible enum values:
-                             - `Error`: The problem holds the plan or its next run, and waiting may not help.
+                             - `Error`: The problem blocks the plan or its next run, and waiting may not help.
                              - `Warning`: The plan goes on, but somebody should know.
                              - `Info`: Nobody has to do anything.
                           enum:
@@ -3112,9 +3060,7 @@ spec:
                     type: integer
                 type: object
               progress:
-                description: >-
-                  How many nodes are done. For example, 5/12 means that 5 of the plan's 12 nodes
-                  are done.
+                description: How many nodes are done, such as 5/12.
                 type: string
               reported:
                 description: "Internal: the problems that have had their chat message, for as long as they last."
@@ -3137,9 +3083,7 @@ spec:
                   type: object
                 type: array
               run:
-                description: >-
-                  Number of the current run, counted from 1. A run is one pass over the nodes.
-                  Only a plan that repeats has this field.
+                description: Number of the current run of a repeating plan, counted from 1.
                 format: int32
                 type: integer
               runProblems:
@@ -3220,7 +3164,7 @@ spec:
                         How much the problem matters.
 
                         Possible enum values:
-                         - `Error`: The problem holds the plan or its next run, and waiting may not help.
+                         - `Error`: The problem blocks the plan or its next run, and waiting may not help.
                          - `Warning`: The plan goes on, but somebody should know.
                          - `Info`: Nobody has to do anything.
                       enum:
@@ -3252,7 +3196,7 @@ spec:
                   type: object
                 type: array
               startedAt:
-                description: When the plan started. From this time on, the plan was allowed to start nodes.
+                description: When the plan was first allowed to start nodes.
                 format: date-time
                 type: string
               stoppedBy:
@@ -3299,9 +3243,9 @@ spec:
                   type: object
                 type: array
               surges:
-                description: |-
-                  Deployments to which an earlier release has added a replica for pods.surge. The warning ExtraReplica has the command that
-                  takes that replica back.
+                description: >-
+                  Deployments to which an earlier release has added a replica. See the warning
+                  ExtraReplica.
                 items:
                   description: A Deployment to which an earlier release has added a replica.
                   properties:
@@ -3420,8 +3364,8 @@ spec:
                     type: string
                   reason:
                     description: >-
-                      The cause, as one word, such as AwaitingSoak. docs/reference/gates.md explains
-                      the causes.
+                      The cause, as one word, such as AwaitingSoak. docs/reference/drainplan.md#gates
+                      explains the causes.
                     pattern: ^[A-Z][A-Za-z]{0,63}$
                     type: string
                   until:
@@ -3489,7 +3433,7 @@ spec:
               wouldBlock:
                 description: >-
                   Up to 100 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of
-                  shop/db". A reason without a PDB also has an entry for each workload.
+                  shop/db".
                 items:
                   type: string
                 type: array

@@ -1,4 +1,4 @@
-//! How many simulations and events the forecast of a mixed cluster takes. `make bench-forecast` has the times.
+//! How many simulations and events the forecast of a mixed cluster takes. `make bench NAME=forecast` has the times.
 
 #![allow(clippy::unwrap_used, reason = "a test says so by failing")]
 

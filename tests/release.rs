@@ -1,6 +1,6 @@
 //! The scripts of a release fail when one of their steps does, and the workflows name versions of actions that can exist.
 //!
-//! `make install-check` runs the same scripts with the real tools and a registry.
+//! `make test-install` runs the same scripts with the real tools and a registry.
 
 #![allow(clippy::unwrap_used, reason = "a test says so by failing")]
 

@@ -77,7 +77,7 @@ fn a_correction_and_an_accepted_finding_let_the_pipeline_pass() {
     assert!(!says(&check, 3, &texts).contains("secret"));
     let texts = [
         "# 2 of 3 node pools would fail",
-        "## Namespace shop **PDB shop/jvm holds the upgrade of pool jvm.**",
+        "## Namespace shop **PDB shop/jvm blocks the upgrade of pool jvm.**",
         "kubectl patch pdb/jvm -n shop",
     ];
     says(&format!("{check} -o markdown"), 3, &texts);
@@ -175,7 +175,7 @@ fn a_team_gets_only_its_own_problems() {
         &["Namespace shop has findings for the next upgrade of 1 of 3", "PDB shop/jvm"],
     );
     assert!(!printed.contains("billing"), "{printed}");
-    says(&format!("{check} mail"), 0, &["Nothing in namespace mail holds"]);
+    says(&format!("{check} mail"), 0, &["Nothing in namespace mail blocks"]);
     says(&format!("{check} mial"), 1, &["there is no namespace mial"]);
     let report: Value = serde_json::from_str(&says(&format!("{check} billing -o json"), 3, &[])).unwrap();
     let problem = &report["pools"][0]["problems"][0];
@@ -303,6 +303,6 @@ fn a_budget_that_blocks_two_pools_is_one_finding() {
         json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string(),
     );
     let printed =
-        says(&format!("forecast --from {dump}"), 3, &["2 of 2 node pools", "It also holds pool other."]);
+        says(&format!("forecast --from {dump}"), 3, &["2 of 2 node pools", "It also blocks pool other."]);
     assert_eq!(printed.matches("PDB shop/jvm lets").count(), 1, "{printed}");
 }

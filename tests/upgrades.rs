@@ -68,7 +68,7 @@ fn a_plan_that_waits_for_deletions_counts_the_time_that_it_names() {
 
 #[test]
 fn karpenter_leaves_the_node_of_a_protected_pod() {
-    let texts = ["leaves 1 node untouched", "Pod d/keep-r-0 of Deployment d/keep holds node n1"];
+    let texts = ["leaves 1 node untouched", "Pod d/keep-r-0 of Deployment d/keep blocks node n1"];
     says("forecast --from karpenter.json", 3, &texts);
 }
 

@@ -1,10 +1,10 @@
-//! docs/reference/windows.md shows the real output of `kubectl drainplan windows`.
+//! docs/reference/drainplan.md#maintenance-windows shows the real output of `kubectl drainplan windows`.
 
 use std::error::Error;
 use std::fmt::Write as _;
 use std::process::Command;
 
-const PAGE: &str = include_str!("../docs/reference/windows.md");
+const PAGE: &str = include_str!("../docs/reference/drainplan.md");
 
 #[test]
 fn the_page_shows_the_output_of_the_program() -> Result<(), Box<dyn Error>> {
@@ -35,7 +35,10 @@ fn the_page_shows_the_output_of_the_program() -> Result<(), Box<dyn Error>> {
             write!(said, "$ {command}\n{}", String::from_utf8_lossy(&output.stdout))?;
             shown += 1;
         }
-        assert_eq!(text, said, "docs/reference/windows.md says\n{text}\nand the program\n{said}");
+        assert_eq!(
+            text, said,
+            "docs/reference/drainplan.md#maintenance-windows says\n{text}\nand the program\n{said}"
+        );
     }
     std::fs::remove_dir_all(directory)?;
     assert_eq!(shown, 1);

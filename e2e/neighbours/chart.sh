@@ -103,7 +103,7 @@ freezes() {
     set_window '0 * * * *' 2h
     add_to_plan "exclusions: [{start: \"$(date -d yesterday +%F)\", end: \"$(date -d '+3 days' +%F)\"}]"
     publish
-    await has 'an exclusion holds' kubectl drainplan status drainplan-reboot
+    await has 'an exclusion pauses' kubectl drainplan status drainplan-reboot
     shows Suspended Ready
     is '' cordoned
     edit '/exclusions:/d'

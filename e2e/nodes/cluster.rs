@@ -16,7 +16,7 @@ pub const NODES: [&str; 3] = ["n1", "n2", "n3"];
 pub const TIMEOUT: Duration = Duration::from_mins(4);
 /// The files of the cluster; see `testbed`.
 pub const STATE: &str = "/run/testbed";
-/// Where the manual finds the chart. There is no registry here, so it is a file; `make install-check` has one.
+/// Where the manual finds the chart. There is no registry here, so it is a file; `make test-install` has one.
 pub const PUBLISHED_CHART: &str = "oci://$REGISTRY/charts/drainplan --version $VERSION";
 pub const CHART: &str = "$PACKAGES/chart-$VERSION.tgz";
 /// How each Helm command of the manual gets its values.

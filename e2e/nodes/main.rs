@@ -81,14 +81,14 @@ const CASES: &[Case] = cases![
     isolation::the_cluster_reaches_nothing_outside,
 ];
 
-/// The cases of `make nodes-quick`: the install, one reboot, and one bad update.
+/// The cases of `make test-nodes NAME=--quick`: the install, one reboot, and one bad update.
 const QUICK: &[Case] = cases![
     reboots::replaces_kured,
     installation::installs_drains_upgrades_and_removes,
     reboots::a_crashing_daemon_set_stops_the_plan_at_one_node,
 ];
 
-/// The cases of `make test-nodes ONLY=--slow`. They wait for the real minutes of a recovery.
+/// The cases of `make test-nodes NAME=--slow`. They wait for the real minutes of a recovery.
 const SLOW: &[Case] = cases![watch::a_stuck_rollout_reaches_one_more_node_and_its_stop_ends_by_itself];
 
 /// The cases of `make test-databases`, the longest first.
@@ -99,14 +99,14 @@ const WITH_DATABASES: &[Case] = cases![
     databases::names_a_single_instance_in_advance,
 ];
 
-/// The two sides of `make bench-database`.
+/// The two sides of `make bench NAME=database`.
 const BENCHMARK: &[Case] = cases![bench::reboots_by_plan, bench::reboots_by_kubectl];
 
-/// The three sides of `make bench-restarts`, the longest first.
+/// The three sides of `make bench NAME=restarts`, the longest first.
 const UPGRADES: &[Case] =
     cases![restarts::upgrade_by_deletions, restarts::upgrade_by_restarts, restarts::upgrade_beside_unblock];
 
-/// The two sides of `make bench-kured`.
+/// The two sides of `make bench NAME=kured`.
 const RACE: &[Case] = cases![race::with_drainplan, race::with_kured];
 
 /// The cases of `make test-machine`, in their order. The last one removes the reboot component from the guest.

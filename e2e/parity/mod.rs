@@ -1,6 +1,6 @@
 //! Compares the model of budgets with the real disruption controller and Eviction API, in a random cluster.
 //!
-//! `make parity [N=360] [SEED=…] [MUTATE=n|all]`. Creates N namespaces, changes them, and waits until nothing changes.
+//! `make case NAME=parity [N=30] [SEED=…]`. Creates N namespaces, changes them, and waits until nothing changes.
 //! Then compares every number of every budget, and the response to a dry-run eviction of every pod. Repeats this for a
 //! few namespaces without a controller manager. Prints the seed, both sides of every difference, and a census. Fails
 //! with a difference, or when the census has too few cases. With `MUTATE` the model has a deliberate error, which must
@@ -56,7 +56,7 @@ pub async fn run() -> Result<()> {
     let is_random = std::env::var("SEED").is_ok_and(|seed| seed == "random");
     let (count, seed) = (number("N", 30)?, if is_random { clock } else { number("SEED", 1)? });
     if mutate::chosen() != [0] && !cfg!(feature = "planted") {
-        bail!("MUTATE needs the deliberate errors: make parity MUTATE=all");
+        bail!("MUTATE needs the deliberate errors: make test-planted");
     }
     println!("parity: N={count} SEED={seed}");
     let spaces = world::world(count, seed);

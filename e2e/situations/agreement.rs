@@ -20,7 +20,7 @@ const ONLY_BUDGETS: &str = "Only PDBs were checked";
 const UNKNOWN: [&str; 3] = [ONLY_BUDGETS, NOT_FORESEEN, "The forecast assumes that no webhook refuses"];
 /// How `doctor` and a preflight leave the room on the nodes to the forecast.
 const ROOM: [&str; 2] = [ONLY_BUDGETS, "find room"];
-/// The reasons for which a plan may keep a pod that kubectl evicts (`docs/reference/blocked-pods.md`).
+/// The reasons for which a plan may keep a pod that kubectl evicts (`docs/reference/drainplan.md#where-kubectl-drain-goes-further`).
 const STRICTER: [Reason; 5] = [
     Reason::Protected,
     Reason::AwaitingCompletion,

@@ -164,7 +164,7 @@ async fn run(arguments: &Arguments) -> Result<bool> {
     }
     if let Some(page) = &arguments.record {
         let rounds = arguments.rounds;
-        journal.record(page, &format!("make bench-drain ROUNDS={rounds}"))?;
+        journal.record(page, &format!("make bench NAME=drain ROUNDS={rounds}"))?;
     }
     Ok(good)
 }

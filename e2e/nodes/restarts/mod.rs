@@ -1,5 +1,5 @@
 //! Benchmark of restarts: three upgrades of the kubelets under `tenants.yaml`, each on a cluster of its own.
-//! `docs/development/benchmarks.md` has the method.
+//! `e2e/nodes/README.md` has the method.
 
 mod etcd;
 

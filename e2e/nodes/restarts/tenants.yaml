@@ -1,4 +1,4 @@
-# The tenants of `make bench-restarts`. No PDB allows an eviction, and only the namespace `mail` refuses restarts.
+# The tenants of `make bench NAME=restarts`. No PDB allows an eviction, and only the namespace `mail` refuses restarts.
 {apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {drainplan.dev/allow-delete: "true"}}}
 ---
 {apiVersion: v1, kind: Namespace, metadata: {name: mail}}

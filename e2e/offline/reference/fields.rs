@@ -71,7 +71,7 @@ pub fn spec(chapter: &str, chapters: &[&str]) -> String {
         let paths = chapters.iter().flat_map(|chapter| chapter.split(' ')).filter(|path| field.is_in(path));
         paths
             .max_by_key(|path| path.len())
-            .unwrap_or_else(|| panic!("docs/reference/fields.md has no chapter for {}", field.path))
+            .unwrap_or_else(|| panic!("docs/reference/drainplan.md has no chapter for {}", field.path))
     };
     let mut list = String::new();
     for field in chapter.split(' ').flat_map(|path| all.iter().filter(move |field| home(field) == path)) {
@@ -125,7 +125,7 @@ fn sets(object: &Value, path: &str) -> bool {
 /// `e2e/cases/manual.rs` applies the examples to an API server.
 #[test]
 fn every_field_has_an_example_that_sets_it() {
-    let blocks = include_str!("../../../docs/reference/fields.md")
+    let blocks = include_str!("../../../docs/reference/drainplan.md")
         .split("```")
         .filter_map(|block| block.strip_prefix("yaml\n"));
     let examples: Vec<Value> = blocks.flat_map(|block| serde_saphyr::from_multiple(block).unwrap()).collect();

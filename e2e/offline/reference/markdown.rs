@@ -63,7 +63,9 @@ pub fn table<const N: usize>(header: [&str; N], rows: impl IntoIterator<Item = [
 #[test]
 fn names_become_code_and_pages_become_links() {
     assert_eq!(
-        of("Set timeouts.node (or --force), as\n in `a.b c`. See docs/reference/gates.md#control-planes."),
-        "Set `timeouts.node` (or `--force`), as in `a.b c`. See [Control planes](gates.md#control-planes)."
+        of(
+            "Set timeouts.node (or --force), as\n in `a.b c`. See docs/reference/drainplan.md#control-planes."
+        ),
+        "Set `timeouts.node` (or `--force`), as in `a.b c`. See [Control planes](drainplan.md#control-planes)."
     );
 }

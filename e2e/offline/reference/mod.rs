@@ -1,4 +1,4 @@
-//! Generates the reference in the manual, and the table of the cases. `make docs` writes it, and otherwise the test fails if it is out of date.
+//! Generates the reference in the manual, and the table of the cases. `make generate` writes it, and otherwise the test fails if it is out of date.
 //!
 //! A page has the lines `<!-- generated: NAME -->` and `<!-- end -->` around each such part.
 
@@ -74,19 +74,19 @@ fn regenerated(page: &str) -> String {
 
 #[test]
 fn the_reference_is_that_of_the_code() {
-    let pages = ["commands", "events", "fields", "labels", "reasons", "states", "values"];
+    let pages = ["chart", "commands", "drainplan", "labels", "reasons"];
     let pages = pages.map(|name| format!("docs/reference/{name}"));
     for name in pages.iter().map(String::as_str).chain(["e2e/cases/README"]) {
         let path = in_repository(&format!("{name}.md"));
         let page = fs::read_to_string(&path).unwrap();
         assert!(page.contains(BEGIN), "{name}.md has no generated part");
         let new = regenerated(&page);
-        if std::env::var_os("MAKE_DOCS").is_some() {
+        if std::env::var_os("GENERATE").is_some() {
             fs::write(path, new).unwrap();
         } else {
             assert!(
                 page == new,
-                "{name}.md is not what the code says: correct the comment in the code, and run make docs"
+                "{name}.md is not what the code says: correct the comment in the code, and run make generate"
             );
         }
     }

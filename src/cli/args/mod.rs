@@ -155,7 +155,7 @@ pub enum Command {
         /// Name of the DrainPlan.
         #[arg(value_name = "PLAN", value_parser = existing_plan)]
         plan: String,
-        /// Accept the nodes that hold the plan as they are. The command lists them, and asks first.
+        /// Accept the nodes that block the plan as they are. The command lists them, and asks first.
         #[arg(long)]
         accept: bool,
         /// Do not ask.

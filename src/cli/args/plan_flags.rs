@@ -57,7 +57,7 @@ pub struct Reboot {
     /// Say why the nodes are rebooted, such as CVE-2027-1234. The chat and `nodes -o wide` show it with your user name.
     #[arg(long, value_name = "TEXT", value_parser = reason)]
     pub reason: Option<String>,
-    /// Name of the new DrainPlan [default: reboot-DATE-TIME].
+    /// Name of the new DrainPlan. Default: reboot-DATE-TIME.
     #[arg(long, value_name = "NAME", value_parser = plan_name)]
     pub name: Option<String>,
     #[command(flatten)]

@@ -34,7 +34,7 @@ pub fn text(report: &ExplainReport, pen: &Pen<'_>) -> String {
         shown.filter_map(|((_, reason, _), pods)| problem(*reason, pods)).collect();
     let others: usize = causes.iter().skip(MAX_CAUSES).map(|(_, pods)| pods.len()).sum();
     if others > 0 {
-        let more = format!("other causes hold {} (-o yaml shows them)", count(others, "more pod"));
+        let more = format!("other causes block {} (-o yaml shows them)", count(others, "more pod"));
         problems.push(Problem::info("More", more));
     }
     if !problems.is_empty() {
@@ -67,8 +67,8 @@ fn problem(reason: Reason, pods: &[&PodReport]) -> Option<Problem> {
         }
         Reason::Unmanaged => (format!("nothing would replace {these}"), workloads(pods)),
         _ if reason.is_about_budgets() && !budgets.is_empty() => {
-            let holds = plural(budgets.len(), "holds", "hold");
-            (format!("PDB {} {holds} {these}", list(&budgets)), with_example(pods, example))
+            let blocks = plural(budgets.len(), "blocks", "block");
+            (format!("PDB {} {blocks} {these}", list(&budgets)), with_example(pods, example))
         }
         _ => (format!("{these} {}", plural(number, "waits", "wait")), with_example(pods, example)),
     };

@@ -41,7 +41,7 @@ pub(super) fn plans(report: &ExplainReport, width: usize) -> String {
         // The name is from an annotation, which may have any text.
         let plan = plan.trim_start_matches('-');
         table.sentence(&format!(
-            "Plan {plan} drains {} and may hold pods back, for example by spec.pods.rules.",
+            "Plan {plan} drains {} and may delay pods, for example by spec.pods.rules.",
             table::names(&nodes)
         ));
         table.step(&remedies::look_at_plan(plan), &report.flags);

@@ -105,7 +105,7 @@ impl Subject<'_> {
             ..0,
             self.doubt.map(|why| Problem::error("Outdated", compose!("this view may be old. {}", why))),
         );
-        let mut lines = pen.prose("", &style.bold(), &title, usize::MAX);
+        let mut lines = pen.prose("", &style.bold(), &title);
         let mut facts = headline::facts(self.plan, self.status, &pen.wording);
         // The problem has the time of the window already.
         let waiting = if awaits_window { None } else { self.plan };
@@ -121,7 +121,7 @@ impl Subject<'_> {
                 None => rows.push(fact),
             }
         }
-        lines.extend(rows.iter().flat_map(|row| pen.prose("", &Style::new().dim(), row, usize::MAX)));
+        lines.extend(rows.iter().flat_map(|row| pen.prose("", &Style::new().dim(), row)));
         (lines, problems)
     }
 

@@ -52,7 +52,7 @@ pub fn table(
     rows.extend(nodes.iter().map(|node| row(pen, node, trouble(status, node))));
     let mut lines = aligned(pen, &rows);
     if total > nodes.len() && spec.is_some() {
-        lines.extend(pen.prose("· ", &Style::new().dim(), &others(&counts, total - nodes.len()), 1));
+        lines.extend(pen.cut_prose("· ", &Style::new().dim(), &others(&counts, total - nodes.len()), 1));
     }
     lines
 }

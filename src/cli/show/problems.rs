@@ -51,16 +51,32 @@ pub fn text_of(lines: &[String]) -> String {
 }
 
 impl Pen<'_> {
-    /// Wraps prose behind a mark, to at most `most` lines.
-    pub fn prose(&self, mark: &str, style: &Style, text: &str, most: usize) -> Vec<String> {
-        let indent = mark.chars().count();
-        let width = self.layout.width.saturating_sub(indent);
-        let mut lines = lines_of(text, width);
-        if lines.len() > most {
-            lines = lines_of(text, width.saturating_sub(2));
-            lines.truncate(most);
-            lines.last_mut().into_iter().for_each(|last| last.push_str(" …"));
+    /// Wraps prose behind a mark.
+    pub fn prose(&self, mark: &str, style: &Style, text: &str) -> Vec<String> {
+        self.behind(mark, style, &lines_of(text, self.width_behind(mark)))
+    }
+
+    /// Wraps prose behind a mark, and cuts it after `most` lines.
+    pub fn cut_prose(&self, mark: &str, style: &Style, text: &str, most: usize) -> Vec<String> {
+        let whole = self.prose(mark, style, text);
+        if whole.len() <= most {
+            return whole;
         }
+        let mut lines = lines_of(text, self.width_behind(mark).saturating_sub(2));
+        lines.truncate(most);
+        if let Some(last) = lines.last_mut() {
+            last.push_str(" …");
+        }
+        self.behind(mark, style, &lines)
+    }
+
+    fn width_behind(&self, mark: &str) -> usize {
+        self.layout.width.saturating_sub(mark.chars().count())
+    }
+
+    /// Puts a mark before the first line, and indents the others as far.
+    fn behind(&self, mark: &str, style: &Style, lines: &[String]) -> Vec<String> {
+        let indent = mark.chars().count();
         let marks = std::iter::once(mark).chain(std::iter::repeat(""));
         lines
             .iter()
@@ -79,7 +95,7 @@ impl Pen<'_> {
         }
         let goes_on = command.is_some() || !remedy.lines.is_empty();
         let text = capitalized(&self.wording.words(&remedy.text)) + if goes_on { ":" } else { "" };
-        let mut lines = self.prose("  → ", &Style::new(), &text, usize::MAX);
+        let mut lines = self.prose("  → ", &Style::new(), &text);
         lines.extend(remedy.lines.iter().map(|line| format!("    {}", visible_line(line))));
         lines.extend(command.map(|command| format!("    {command}")));
         lines
@@ -91,14 +107,15 @@ impl Pen<'_> {
         }
         let (mark, style) = mark(problem.severity);
         let text = self.wording.text(&problem.message);
-        let most = if extent == Extent::Whole { usize::MAX } else { FEW_LINES };
-        let mut lines = if problem.summary.is_empty() {
-            self.prose(mark, &style, &text, most)
+        let summary = self.wording.words(&problem.summary);
+        let head: &str = if summary.is_empty() { &text } else { &summary };
+        let mut lines = if extent == Extent::Whole {
+            self.prose(mark, &style, head)
         } else {
-            self.prose(mark, &style, &self.wording.words(&problem.summary), most)
+            self.cut_prose(mark, &style, head, FEW_LINES)
         };
-        if extent == Extent::Whole && !problem.summary.is_empty() {
-            lines.extend(self.prose("  ", &Style::new(), &text, most));
+        if extent == Extent::Whole && !summary.is_empty() {
+            lines.extend(self.prose("  ", &Style::new(), &text));
         }
         if extent >= Extent::Steps {
             lines.extend(problem.message.remedies.iter().flat_map(|remedy| self.remedy(remedy)));
@@ -108,13 +125,13 @@ impl Pen<'_> {
 
     /// Returns all of some problems.
     pub fn all(&self, problems: &[Problem]) -> String {
-        text_of(&self.fit(problems, usize::MAX).lines)
+        text_of(&problems.iter().flat_map(|it| self.problem(it, Extent::Whole)).collect::<Vec<_>>())
     }
 
     /// Returns what was not read, and how to supply it.
     pub fn unknown(&self, problems: &[Problem]) -> String {
         let lines = problems.iter().flat_map(|Problem { message, .. }| {
-            let text = self.prose(UNKNOWN, &Style::new(), &self.wording.text(message), usize::MAX);
+            let text = self.prose(UNKNOWN, &Style::new(), &self.wording.text(message));
             text.into_iter().chain(message.remedies.iter().flat_map(|remedy| self.remedy(remedy)))
         });
         text_of(&lines.collect::<Vec<_>>())

@@ -373,7 +373,7 @@ fn names_the_plan_that_drains_the_node() {
         ExplainReport::new(&cluster, &Memory::default(), &pods, BTreeMap::new(), NOW, &PodPolicy::default());
     for is_one in [true, false] {
         let text = explain_table::text(&report, is_one, &layout(120));
-        assert!(text.contains("Plan kernel drains a and may hold pods back"), "{text}");
+        assert!(text.contains("Plan kernel drains a and may delay pods"), "{text}");
     }
 }
 

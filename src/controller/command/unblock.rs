@@ -33,7 +33,7 @@ use crate::controller::transport::{intermediaries, karpenter, permissions};
 
 /// After this time without a sign of life a watch hangs.
 const MAX_SILENCE: Duration = Duration::from_mins(2);
-/// How long the end may take. A drainer first gets 15 s to use an extra pod.
+/// How long the end may take. A drainer first gets 15 s to use a moving pod.
 const MAX_HAND_BACK: Duration = Duration::from_mins(1);
 /// How often the loop checks whether a stale view of the cluster is fresh again.
 const STALE_VIEW_CHECK: Duration = Duration::from_millis(500);
@@ -74,7 +74,7 @@ pub struct Unblocker {
     metrics: Metrics,
     started: Instant,
     is_disconnected: bool,
-    /// The names of the extra pods that this process would hand back.
+    /// The names of the moving pods that this process would hand back.
     own_pods: watch::Sender<Vec<String>>,
     /// The worker sends nothing without it.
     _leadership: watch::Sender<Leadership>,

@@ -73,7 +73,7 @@ impl<'a> ExtraRoom<'a> {
     }
 }
 
-/// Returns the key of a hard topology spread against which a move could put all replicas into one domain. The extra pod counts for its
+/// Returns the key of a hard topology spread against which a move could put all replicas into one domain. The moving pod counts for its
 /// own domain, so the scheduler sees no skew until that pod is evicted.
 #[must_use]
 pub fn gathers_against<'p>(cluster: &Cluster, pod: &'p Pod) -> Option<&'p Text> {

@@ -1,6 +1,6 @@
 //! Where can a pod run? The filters of kube-scheduler, for forecasts and for plans.
 //!
-//! It follows `pkg/scheduler/framework/plugins` of Kubernetes v1.37.2 with the default profile. `make scheduler-parity` compares
+//! It follows `pkg/scheduler/framework/plugins` of Kubernetes v1.37.2 with the default profile. `make case NAME="--slow kube_scheduler"` compares
 //! both. Of the nodes that fit, the real scheduler prefers some for reasons that are not known here.
 //!
 //! | file | content |

@@ -20,34 +20,29 @@ use super::{KubeletVersion, PlanDuration};
 #[x_kube(validation = Rule::new("!has(self.reboot) || (has(self.waitFor) && self.waitFor == 'Reboot')")
     .message(AfterDrain::REBOOT_NEEDS_WAIT))]
 pub struct AfterDrain {
-    /// If true, a node counts as empty only when its volumes are detached. The plan ignores the volumes of pods that stay on the
-    /// node, such as DaemonSet pods. An attachment that neither a pod nor the kubelet uses only causes the warning
-    /// UnusedAttachment. Default: true.
+    /// If true, a node counts as empty only when its volumes are detached. Unused attachments and the volumes of pods that stay, such as
+    /// DaemonSet pods, do not count. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_volumes_detached: Option<bool>,
-    /// The maintenance to wait for on each empty node. This field does not cause the maintenance: a Job, the reboot component or
-    /// your own tool has to do the work. During the maintenance, the node has the label drainplan.dev/state=drained. Default:
-    /// Nothing.
+    /// The maintenance to wait for on each empty node, which has the label drainplan.dev/state=drained meanwhile. A Job, the reboot
+    /// component or your own tool has to do the work. Default: Nothing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wait_for: Option<WaitFor>,
     /// Which drained machines the reboot component reboots. This field needs waitFor: Reboot. Default: IfRequired.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reboot: Option<Reboot>,
-    /// The version that each kubelet must have after its upgrade. This field needs waitFor: Upgrade. A version without a suffix
-    /// matches any suffix: v1.35.2 matches v1.35.2+k3s1. The plan does not drain a node that already has this version or a newer
-    /// version. See docs/guides/maintenance.md#upgrade-to-a-version. No default.
+    /// The version that each kubelet must have, with waitFor: Upgrade. The plan does not drain a node that has this version or a newer one.
+    /// v1.35.2 also matches v1.35.2+k3s1. See docs/guides/maintenance.md#upgrade-to-a-version. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 63))]
     pub kubelet_version: Option<String>,
-    /// If true, the plan waits for the node's DaemonSet pods and static pods after a reboot, an upgrade or a release. Each of these
-    /// pods that was Ready before must be Ready again. The node must also have its CPUs, its memory and its extended resources
-    /// again, such as nvidia.com/gpu. After a deletion or a replacement, the new nodes need these DaemonSet pods. See docs/reference/failures.md#when-a-node-is-back. Default: true.
+    /// If true, a node is back from its maintenance only when its DaemonSet pods and static pods are Ready again. It must also have its
+    /// devices, CPUs and memory. New nodes that replace it need the same DaemonSet pods. See
+    /// docs/reference/drainplan.md#when-a-node-is-back. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_node_pods: Option<bool>,
-    /// How long external load balancers get to remove a node before its maintenance begins, and to add it again afterwards, such as
-    /// 3m. The plan sets the label node.kubernetes.io/exclude-from-external-load-balancers, and removes the label when the
-    /// maintenance ends. Pods of a Service with externalTrafficPolicy: Local are evicted only after this time. This field needs
-    /// waitFor. See docs/reference/gates.md#autoscalers-and-load-balancers. No default.
+    /// How long external load balancers get to remove a node before its maintenance, and to add it again afterwards. This field needs
+    /// waitFor. See docs/reference/drainplan.md#autoscalers-and-load-balancers. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub leave_load_balancers: Option<PlanDuration>,
     /// What to do with the node after its drain and maintenance. This field is required with waitFor: Nothing. Otherwise the
@@ -86,20 +81,18 @@ impl AfterDrain {
 /// Maintenance that a plan can wait for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum WaitFor {
-    /// Wait for no maintenance. A node is done when it is empty.
+    /// A node is done when it is empty.
     #[default]
     Nothing,
     /// Wait until somebody annotates the node with drainplan.dev/release=PLAN, where PLAN is the name of the plan.
     Release,
     /// Wait until the node has a new boot ID and is Ready.
     Reboot,
-    /// Wait until the kubelet has afterDrain.kubeletVersion and the node is Ready. If that field is not set, any change of the
-    /// version counts.
+    /// Wait until the node is Ready with afterDrain.kubeletVersion. Without that field, any change of the version counts.
     Upgrade,
     /// Wait until the Node object is deleted.
     Deletion,
-    /// Let Karpenter replace the node. The plan keeps Karpenter away from each drifted node until its turn, and evicts no pod itself.
-    /// See docs/guides/karpenter.md.
+    /// Let Karpenter replace each drifted node in its turn. The plan evicts no pod itself. See docs/guides/karpenter.md.
     Replacement,
 }
 
@@ -118,7 +111,7 @@ pub struct Method {
     pub evicts: bool,
     /// A new node is ready for the pods before they are evicted.
     pub adds_nodes_first: bool,
-    /// The NodeClaims say which nodes need the plan, and the plan holds these nodes until their turn.
+    /// The NodeClaims say which nodes need the plan, and the plan keeps Karpenter away from these nodes until their turn.
     pub follows_drift: bool,
 }
 
@@ -139,8 +132,8 @@ pub enum Reboot {
 /// What to do with a node that is done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum Then {
-    /// Leave the node cordoned. The annotation drainplan.dev/kept-cordoned names the plan.
+    /// Leave the node cordoned.
     KeepCordoned,
-    /// Uncordon the node, unless a person has cordoned it, or another plan keeps it out for a fault.
+    /// Uncordon the node, unless a person has cordoned it, or another plan keeps it cordoned for a fault.
     Uncordon,
 }

@@ -14,7 +14,7 @@ use super::{DurationOrZero, PodSelector, lenient};
 #[x_kube(validation = Rule::new("has(self.query) ? !has(self.objects) && !has(self.expression) : has(self.objects) && has(self.expression)")
     .message("a check needs either objects and expression, or query"))]
 pub struct Check {
-    /// Name of the check in messages. The name must be unique, and may have lower-case letters, digits and dashes.
+    /// A unique name for messages, of lower-case letters, digits and dashes.
     #[schemars(length(max = 63), regex(pattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"))]
     pub name: String,
     /// The Kubernetes objects that the expression tests. If no object matches, or more than 5,000 do, the check does not pass.

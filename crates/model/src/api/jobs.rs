@@ -13,19 +13,16 @@ use super::lenient;
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Jobs {
-    /// Name of the CronJob whose Job runs before the plan cordons the node. The Job's time counts toward timeouts.node. If the
-    /// Job fails, the node fails. No default.
+    /// The CronJob whose Job runs before the plan cordons the node, within timeouts.node. If the Job fails, the node fails. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 52), regex(pattern = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"))]
     pub before_drain: Option<String>,
-    /// Name of the CronJob whose Job runs when the node is empty. The Job's time counts toward timeouts.maintenance. If the Job
-    /// fails, the run ends. No default.
+    /// The CronJob whose Job runs when the node is empty, within timeouts.maintenance. If the Job fails, the run ends. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 52), regex(pattern = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"))]
     pub maintenance: Option<String>,
-    /// Name of the CronJob whose Job runs after the maintenance, before the plan uncordons the node. The Job also runs when the
-    /// plan gives up a node after beforeDrain, so that the Job can undo the preparation. If the Job fails, the run ends. No
-    /// default.
+    /// The CronJob whose Job runs after the maintenance, before the plan uncordons the node. The Job also runs if the plan gives up a node
+    /// after beforeDrain. If the Job fails, the run ends. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 52), regex(pattern = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"))]
     pub after_return: Option<String>,

@@ -1,4 +1,4 @@
-//! The states of a maintenance. `docs/reference/states.md` draws them.
+//! The states of a maintenance. `docs/reference/drainplan.md#the-states-of-a-maintenance` draws them.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +11,7 @@ pub enum MaintenanceState {
     Requested,
     /// The work is done, and the node is Ready. The plan waits for the node's own pods, and for its last Job.
     Returning,
-    /// No plan waits for the node any more, but it still has its claim. That takes one patch, unless a Job still runs, or the
+    /// No plan waits for the node any more, but it still has its reservation. That takes one patch, unless a Job still runs, or the
     /// requested reboot or upgrade may still come.
     Releasing,
     /// The node is in service and healthy. A problem would still count as a result of the work.
@@ -28,11 +28,11 @@ pub enum MaintenanceState {
     OnTrial,
     /// The failed node is in service with its earlier kernel or kubelet, or after a boot by hand. That says nothing about the update, so the failure lasts.
     RolledBack,
-    /// It is the turn of a node that Karpenter replaces. The node is cordoned, and has no hold.
+    /// It is the turn of a node that Karpenter replaces. The node is cordoned, and no plan keeps Karpenter away from it.
     Offered,
     /// Karpenter has tainted that node. No plan can stop the replacement any more.
     Leaving,
-    /// Nothing is left to do or to watch.
+    /// Nothing is left to do or to observe.
     #[default]
     Over,
 }

@@ -16,7 +16,7 @@ use super::{Capacity, MaintenanceState, WaitFor, lenient};
 #[serde(rename_all = "camelCase")]
 pub struct MaintenanceStatus {
     /// The state of the maintenance while the plan waits for the node: Empty, Requested or Returning, or Offered or Leaving if Karpenter
-    /// replaces the node. See docs/reference/states.md#the-states-of-a-maintenance.
+    /// replaces the node. See docs/reference/drainplan.md#the-states-of-a-maintenance.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<String>")]
     pub state: Option<MaintenanceState>,
@@ -66,8 +66,8 @@ pub struct MaintenanceStatus {
     /// maintenance, and stays cordoned.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub signal_returned: bool,
-    /// Internal: the value of afterDrain.kubeletVersion when the node was started. If the spec changes that version before the
-    /// upgrade is requested, the node starts again. After the request, a plan with repeat: WhenNeeded still accepts this version.
+    /// Internal: the value of afterDrain.kubeletVersion when the node was started. If the spec changes that version before the upgrade is
+    /// requested, the node starts again. After the maintenance request, a plan with repeat: WhenNeeded still accepts this version.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub target_version: Option<String>,
     /// The value of afterDrain.waitFor with which the label or a Job has requested the maintenance.
@@ -92,7 +92,7 @@ pub struct MaintenanceStatus {
     /// Whether the work had been done when the maintenance timed out, so that only the health of the node was missing.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub work_done: bool,
-    /// Whether the node was unhealthy after its reboot, and has booted again without a request.
+    /// Whether the node was unhealthy after its reboot, and has booted again without a maintenance request.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub booted_again: bool,
     /// Internal: the boot ID after the maintenance. Another one shows a reboot that nobody has requested.
@@ -107,7 +107,7 @@ pub struct MaintenanceStatus {
     /// number of its pods that had a node then. The drain ends only when as many have one again.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub awaited_pods: BTreeMap<String, i32>,
-    /// Internal: whether spec.suspend holds back the drain or the maintenance.
+    /// Internal: whether spec.suspend delays the drain or the maintenance.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paused: bool,
     /// When the drain or the maintenance went on after a suspension, or after a time without a controller. Its timeout counts from then.

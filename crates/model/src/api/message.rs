@@ -61,7 +61,14 @@ impl Message {
     #[doc(hidden)]
     #[must_use]
     pub fn cause(&self, limit: usize) -> String {
-        shorten(visible_line(&self.text).into_owned(), limit)
+        shorten(self.whole_cause(), limit)
+    }
+
+    /// Returns the sentences in one line, without the remedies.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn whole_cause(&self) -> String {
+        visible_line(&self.text).into_owned()
     }
 
     /// Adds a remedy, unless the message has it.

@@ -20,7 +20,7 @@ pub const TEMPLATE_HASH: &str = "pod-template-hash";
 /// `pod-template-hash` and the time. See docs/reference/moves.md.
 pub const MOVE: &str = "drainplan.dev/move";
 /// Annotation on a Pod: The pod is about to be deleted past its PDBs, so no other pod of these PDBs is. The value is the time of
-/// this mark. See docs/reference/restarts.md.
+/// this mark. See docs/reference/moves.md#restarts.
 pub const RESTART: &str = "drainplan.dev/restart";
 /// Label of Kubernetes on the pods of a Job.
 pub const JOB_NAME: &str = "batch.kubernetes.io/job-name";
@@ -28,7 +28,8 @@ pub const JOB_NAME: &str = "batch.kubernetes.io/job-name";
 pub const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 /// Label of Cluster API that says how a drain treats a pod.
 pub const DRAIN: &str = "cluster.x-k8s.io/drain";
-/// Annotation on a Node: The claim, as `PLAN/UID/RUN/SINCE`, reserves the node for one plan. The claim of a command also has `/EXPIRES`.
+/// Annotation on a Node: One plan has reserved the node. The reservation has the form `PLAN/UID/RUN/SINCE`, and that of a command also has
+/// `/EXPIRES`.
 pub const CLAIM: &str = "drainplan.dev/plan";
 /// Annotation on a Node: With `true`, a person or another program wants the cordon, so no plan lifts it. With `drain`, the cordon is from
 /// `kubectl drainplan drain`.
@@ -39,8 +40,8 @@ pub const BY_DRAIN: &str = "drain";
 pub const KEPT_CORDONED: &str = "drainplan.dev/kept-cordoned";
 /// Annotation on a Node: The named plan has left the node cordoned, because the maintenance has failed or has no result.
 pub const LEFT_CORDONED: &str = "drainplan.dev/left-cordoned";
-/// Annotation on a Node: This JSON says since when a plan keeps the node cordoned, and for which signals. `unfinished` marks a maintenance
-/// without a result. While the node has the boot ID in `rebootingFrom`, a requested reboot is overdue.
+/// Annotation on a Node: This JSON says since when a plan keeps the node cordoned, and for which entries of `nodes.when`. `unfinished`
+/// marks a maintenance without a result. While the node has the boot ID in `rebootingFrom`, a requested reboot is overdue.
 pub const CORDON_DETAILS: &str = "drainplan.dev/cordon-details";
 /// Annotation on a Node: An autoscaler has tainted the cordoned node. If the autoscaler lifts the cordon with its taint, drainplan cordons
 /// the node again. The value is `true`.
@@ -49,13 +50,14 @@ pub const REMOVAL_SEEN: &str = "drainplan.dev/removal-seen";
 pub const LOSSES_ACCEPTED: &str = "drainplan.dev/losses-accepted";
 /// Annotation on a plan: The plan with this `NAME/UID` has ended, so a restore from a backup does not run it again.
 pub const ENDED: &str = "drainplan.dev/ended";
-/// Annotation on a Node: A maintenance is requested. This JSON has the claim, the kind, the boot ID, the kubelet version and the deadline.
+/// Annotation on a Node: A maintenance is requested. This JSON has the reservation, the kind, the boot ID, the kubelet version and the
+/// deadline.
 pub const ORDER: &str = "drainplan.dev/order";
-/// Annotation on a Node: The reboot component has begun to carry out the request. The value is `CLAIM/BOOT-ID`.
+/// Annotation on a Node: The reboot component has begun to carry out the maintenance request. The value is `RESERVATION/BOOT-ID`.
 pub const REBOOTING: &str = "drainplan.dev/rebooting";
 /// Annotation on a Node: The reboot component says what delays the requested reboot, such as a lock of dpkg.
 pub const REBOOT_DELAYED: &str = "drainplan.dev/reboot-delayed";
-/// Annotation on a Node: The reboot component declines the request of this claim, because the machine needs no reboot.
+/// Annotation on a Node: The reboot component declines the maintenance request of this reservation, because the machine needs no reboot.
 pub const REBOOT_DECLINED: &str = "drainplan.dev/reboot-declined";
 /// Annotation on a plan: With `true`, a plan that names its nodes accepts that a machine needs no reboot. `retry` sets it.
 pub const IF_REQUIRED: &str = "drainplan.dev/if-required";
@@ -64,8 +66,8 @@ pub const REQUESTED_BY: &str = "drainplan.dev/requested-by";
 /// Annotation on a plan: This text says why somebody has asked for the plan. The chat and the records of its nodes repeat the first 200
 /// bytes.
 pub const REASON: &str = "drainplan.dev/reason";
-/// Annotation on a Node: This JSON is the record of the last maintenance, which outlasts the plan. It has the state, the times, the versions of kernel
-/// and kubelet, what worked before, the watch, and the last failure.
+/// Annotation on a Node: This JSON is the record of the last maintenance, which outlasts the plan. It has the state, the times, the
+/// versions of kernel and kubelet, what worked before, the observation period, and the last failure.
 pub const MAINTENANCE: &str = "drainplan.dev/maintenance";
 /// Annotation on a Node: The reboot component works on the node, as long as the named pod is Ready. The value is empty if the
 /// component does not run in a pod.
@@ -121,7 +123,7 @@ pub const PENDING_TAINT: &str = "drainplan.dev/pending";
 pub const DRAINING_TAINT: &str = "drainplan.dev/draining";
 /// Reason of the node conditions that a plan sets, such as `DrainInProgress`.
 pub const CONDITION_REASON: &str = "DrainPlan";
-/// Finalizer on a plan: The plan may have claimed nodes, which the controller must clean up.
+/// Finalizer on a plan: The plan may have reserved nodes, which the controller must clean up.
 pub const FINALIZER: &str = "drainplan.dev/nodes";
 /// Label on a Namespace: Set it to `true`, to let restarts and `onNodeTimeout: DeletePods` delete pods there.
 pub const ALLOW_DELETE: &str = "drainplan.dev/allow-delete";

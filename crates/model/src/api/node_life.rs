@@ -12,7 +12,7 @@ use super::reasons::reasons;
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct WaitingFor {
-    /// The cause, as one word, such as AwaitingSoak. docs/reference/gates.md explains the causes.
+    /// The cause, as one word, such as AwaitingSoak. docs/reference/drainplan.md#gates explains the causes.
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
     pub reason: String,
     /// The cause, as a sentence.
@@ -49,7 +49,7 @@ pub enum NodePhase {
 }
 
 impl NodePhase {
-    /// Returns the phases that may follow this one in a run. `docs/reference/states.md` draws them.
+    /// Returns the phases that may follow this one in a run. `docs/reference/drainplan.md#phases` draws them.
     #[must_use]
     pub fn successors(self) -> &'static [Self] {
         match self {
@@ -117,7 +117,7 @@ reasons! {
         /// The plan waits for the Job `jobs.afterReturn`.
         AfterReturnJob,
         /// The node is back, and still has a condition or a taint of `nodes.when`. See
-        /// docs/reference/standing-plans.md#no-node-is-repaired-in-a-loop.
+        /// docs/reference/drainplan.md#no-node-is-repaired-in-a-loop.
         AwaitingRecovery,
     }
 }

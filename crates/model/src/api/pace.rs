@@ -16,14 +16,12 @@ use super::{DurationOrZero, IntOrPercent};
         self.maxConcurrentNodes > 0 : !self.maxConcurrentNodes.matches('^0+%$'))")
     .message("pace.maxConcurrentNodes must be at least 1, or a percentage above 0%; to start no node, set suspend: true"))]
 pub struct Pace {
-    /// How many nodes the plan may drain or maintain at once. The value is a number, or a percentage of the selected nodes. A
-    /// percentage is rounded down, but allows at least 1 node: 25% of 10 nodes is 2 nodes. If the result is above 200, the plan
-    /// uses 200 and reports a warning. Default: 1.
+    /// How many nodes the plan may drain or maintain at once, at most 200. The value is a number, or a percentage of the selected nodes. A
+    /// percentage is rounded down, but allows at least 1 node. Default: 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_concurrent_nodes: Option<IntOrPercent>,
-    /// Key of a node label that divides the nodes into groups. For example, with topology.kubernetes.io/zone the plan finishes all
-    /// nodes of one zone before it starts the next zone. Nodes without the label form one group. Blocked nodes and other plans do
-    /// not hold up the next group. No default.
+    /// Key of a node label that divides the nodes into groups. With topology.kubernetes.io/zone, the plan finishes one zone before it
+    /// starts the next. Nodes without the label form one group. Blocked nodes and other plans do not delay the next group. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317))]
     #[x_kube(validation = Rule::new("self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')")
@@ -33,30 +31,29 @@ pub struct Pace {
     /// condition or a taint.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub soak: Option<DurationOrZero>,
-    /// How many nodes of the whole cluster may be unhealthy. While more nodes are unhealthy, the plan starts no node. A node is
-    /// unhealthy if it is not Ready, or has memory, disk or PID pressure. The value is a number, or a percentage of all nodes,
-    /// rounded up: 10% of 25 nodes is 3 nodes. The next node and the plan's nodes in maintenance do not count. Default: 10%.
+    /// How many nodes of the whole cluster may be unhealthy. While more nodes are, the plan starts no node. A node is unhealthy if it is
+    /// not Ready, or has memory, disk or PID pressure. The value is a number, or a percentage of all nodes, rounded up. The next node and
+    /// the plan's nodes in maintenance do not count. Default: 10%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_unhealthy_nodes: Option<IntOrPercent>,
-    /// If true, the next node waits until the evicted pods are replaced: each affected workload must have as many available pods as
-    /// before. A pod is available when it has been Ready for minReadySeconds. See docs/reference/pace.md#replacements. Default: true.
+    /// If true, the next node waits until each workload has as many available pods as before its pods were evicted. The pods of Jobs do not
+    /// count. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_replacements: Option<bool>,
-    /// If true, a node waits while the cluster has no free capacity for its pods, if the nodes in progress will bring enough capacity
-    /// back. So the plan may drain fewer nodes at once than maxConcurrentNodes allows. A node that stays cordoned or is deleted always
-    /// waits for capacity, unless you write false. See docs/reference/pace.md#free-capacity. Default: false; true with order: Fastest.
+    /// If true, a node waits if its pods do not fit on the other nodes now, but will fit when the nodes in progress are back. A node that
+    /// stays cordoned or is deleted always waits for capacity, unless you write false. See docs/reference/drainplan.md#free-capacity.
+    /// Default: false; true with order: Fastest.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_capacity: Option<bool>,
-    /// How the plan chooses the next node. See docs/reference/pace.md#many-nodes-at-once. Default: ByName.
+    /// How the plan chooses the next node. Default: ByName.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order: Option<NodeOrder>,
-    /// Tests the maintenance on a few nodes first, the canaries. The other nodes start only when the canaries have stayed healthy
-    /// for canary.soak. If this field is absent, the first node of a run with reboots, upgrades or maintenance Jobs still goes alone
-    /// until it is back, unless the plan is only for faults. See docs/reference/pace.md#canaries. Default: one node without a soak.
+    /// Tests the maintenance on a few nodes first, in each run. See docs/reference/drainplan.md#canaries. Default: one node without a soak
+    /// for reboots, upgrades and maintenance Jobs, unless the plan is only for faults.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub canary: Option<Canary>,
-    /// If true, the plan may maintain the only control-plane node, or one of only two etcd members. The API server is down during
-    /// the maintenance of that node. See docs/reference/gates.md#control-planes. Default: false.
+    /// If true, the plan may take the only node with an API server, or an etcd member of at most two. The API server is down during the
+    /// maintenance of that node. See docs/reference/drainplan.md#control-planes. Default: false.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allow_control_plane_outage: Option<bool>,
 }
@@ -80,8 +77,8 @@ pub struct Canary {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 0, max = 50))]
     pub nodes: Option<i32>,
-    /// How long each canary must stay healthy. The node, its DaemonSet pods and its static pods must stay Ready. A restart of one
-    /// of these pods begins this time anew. Default: 1h.
+    /// How long each canary must stay healthy before the other nodes start. A restart of one of its DaemonSet pods or static pods begins
+    /// this time anew. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub soak: Option<DurationOrZero>,
 }

@@ -22,8 +22,9 @@ pub struct PodRule {
     /// The rule applies to pods with these labels. Default: all pods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pod_selector: Option<PodSelector>,
-    /// What the pods that match the rule may lose. The lists of all matching rules add up. A pod that would lose anything else blocks
-    /// its node. See docs/reference/blocked-pods.md#data-on-the-node. No default.
+    /// What the matching pods may lose: EmptyDir, NodeData, Unmanaged or Protected. With Restart, the plan may restart them although their
+    /// PodDisruptionBudget allows no eviction. The lists of all matching rules add up. See docs/reference/drainplan.md#data-on-the-node and
+    /// docs/reference/moves.md#restarts. No default.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 8))]
     pub allow: Vec<Loss>,
@@ -35,8 +36,8 @@ pub struct PodRule {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = -1000, max = 1000))]
     pub order: Option<i32>,
-    /// How long the action AwaitCompletion waits, counted from when the plan starts the node. Then the plan evicts the pods, as
-    /// their PodDisruptionBudgets allow. The value must be shorter than timeouts.node. No default.
+    /// How long AwaitCompletion waits from the start of the node, before the plan evicts the pods. The value must be shorter than
+    /// timeouts.node. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at_most: Option<PlanDuration>,
 }
@@ -53,7 +54,7 @@ pub enum Loss {
     /// The protection by an annotation that forbids the pod's eviction.
     Protected,
     /// The protection by a PodDisruptionBudget that never allows an eviction. The plan deletes the pods of that budget one at a time,
-    /// unless their replacements can start first. See docs/reference/restarts.md.
+    /// unless their replacements can start first. See docs/reference/moves.md#restarts.
     Restart,
 }
 
@@ -68,12 +69,12 @@ pub enum PodAction {
     /// Evict these pods, even if their Job then fails. This action allows no loss of data.
     #[default]
     Evict,
-    /// Leave these pods on the node. The node counts as empty although they still run, unless its deletion would cost them something.
+    /// Leave these pods on the node. The node still counts as empty, unless its deletion would cost them something.
     Skip,
     /// Wait until these pods have finished, instead of evicting them.
     AwaitCompletion,
-    /// Cordon the node, and wait until the operator of these pods has moved them. timeouts.operator limits the wait. This action
-    /// applies only if the PodDisruptionBudget of the pods never allows an eviction. Otherwise the plan evicts the pods.
+    /// Cordon the node, and wait until an operator has moved these pods. This action applies only if their PodDisruptionBudget never allows
+    /// an eviction. Otherwise the plan evicts them.
     AwaitOperator,
 }
 

@@ -12,49 +12,43 @@ use super::{Loss, PlanDuration, PodRule};
 #[serde(rename_all = "camelCase")]
 #[allow(clippy::struct_excessive_bools, reason = "any of them can be true together")]
 pub struct PodPolicy {
-    /// Whether to evict all pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. To allow that only for
-    /// some pods, use rules[].allow. Default: Refuse.
+    /// Whether to evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. Default: Refuse.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<UnmanagedEviction>")]
     pub unmanaged: Option<Eviction>,
-    /// Whether to evict all pods with emptyDir volumes, including those of future workloads. An eviction deletes the data in these
-    /// volumes. To allow that only for some pods, use rules[].allow. See docs/reference/blocked-pods.md#data-on-the-node. Default: Refuse.
+    /// Whether to evict all pods with emptyDir volumes, which deletes the data in these volumes. To allow that only for some pods, use
+    /// rules[].allow. Default: Refuse.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub empty_dir: Option<Eviction>,
-    /// Whether to honor the annotations that ask not to evict a pod: karpenter.sh/do-not-disrupt and
-    /// cluster-autoscaler.kubernetes.io/safe-to-evict=false. The field also applies to pods with eviction responders. To
-    /// evict only some of these pods, use rules[].allow. Default: Honor.
+    /// Whether to honor the annotations karpenter.sh/do-not-disrupt and cluster-autoscaler.kubernetes.io/safe-to-evict=false. The field
+    /// also applies to pods with eviction responders. Default: Honor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub protected: Option<Protected>,
-    /// Whether to honor PodDisruptionBudgets (PDBs) that select DaemonSet pods. The plan does not evict DaemonSet pods, but a
-    /// maintenance such as a reboot stops them. See docs/reference/gates.md#pdbs-for-daemonset-pods. Default: Honor.
+    /// Whether to honor PodDisruptionBudgets (PDBs) that select DaemonSet pods, which a maintenance stops. See
+    /// docs/reference/drainplan.md#pdbs-for-daemonset-pods. Default: Honor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub daemon_set_budgets: Option<DaemonSetBudgets>,
-    /// How many seconds each evicted pod gets to terminate. The value overrides the pod's terminationGracePeriodSeconds. No
-    /// default.
+    /// Overrides the terminationGracePeriodSeconds of each evicted pod. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1))]
     pub grace_period_seconds: Option<i64>,
     /// What to do with a node that has a pod which can never be evicted. Default: SkipNode.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_blocked: Option<WhenBlocked>,
-    /// Whether to start the replacement of a pod before its eviction, when its PodDisruptionBudget (PDB) can never allow that
-    /// eviction, or is too slow for timeouts.node. No Deployment or PDB is changed. This field needs the component
-    /// manifests/components/surge. See docs/reference/moves.md. Default: Never.
+    /// Whether to move blocked pods of Deployments: the replacement starts first, so that the PodDisruptionBudget (PDB) allows the
+    /// eviction. This field needs the component manifests/components/surge. See docs/reference/moves.md. Default: Never.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub surge: Option<Surge>,
     /// How to evict pods that no PodDisruptionBudget selects. Default: OneAtATime.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unbudgeted: Option<Unbudgeted>,
-    /// How long the plan waits at most for a replacement pod to be Ready before it evicts the next pod of the workload. This field
-    /// applies only with unbudgeted: OneAtATime. The last Ready pod of a workload stays longer while a replacement has failed. Unless
-    /// you set this field, that pod also stays while a replacement is slow. See docs/reference/blocked-pods.md#the-last-ready-pod.
-    /// Default: 2m.
+    /// How long the plan waits at most for each replacement, with unbudgeted: OneAtATime. The last Ready pod of a workload can stay longer.
+    /// See docs/reference/drainplan.md#the-last-ready-pod. Default: 2m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unbudgeted_wait: Option<PlanDuration>,
-    /// Rules that evict, skip or wait for certain pods, or allow a loss for them. A pod gets the action of the first matching rule that
-    /// has one, and the order of the first matching rule that has one. Without an action, the plan follows the pod's label
-    /// cluster.x-k8s.io/drain, if the label has the value skip or wait-completed.
+    /// Rules that evict, skip or wait for certain pods, or allow a loss for them. A pod gets its action from the first matching rule that
+    /// has one, and its order likewise. Without an action, the plan follows the pod's label cluster.x-k8s.io/drain, if its value is skip or
+    /// wait-completed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = PodPolicy::MAX_RULES))]
     pub rules: Vec<PodRule>,
@@ -105,8 +99,8 @@ pub enum Eviction {
     Refuse,
     /// Evict these pods.
     Evict,
-    /// Evict a pod only if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir
-    /// volumes, or if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict is true.
+    /// Evict a pod if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict is true, or if
+    /// cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir volumes.
     IfMarkedSafe,
 }
 
@@ -122,10 +116,10 @@ enum UnmanagedEviction {
 /// Whether to honor annotations that ask not to evict a pod.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum Protected {
-    /// Do not evict a pod that has one of these annotations.
+    /// Do not evict the annotated pods.
     #[default]
     Honor,
-    /// Evict the annotated pods like all other pods.
+    /// Evict the annotated pods.
     Ignore,
 }
 
@@ -152,13 +146,12 @@ pub enum WhenBlocked {
 /// Whether to start the replacement of a pod of a Deployment before its eviction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum Surge {
-    /// Start no replacement first.
+    /// Move no pod.
     #[default]
     Never,
-    /// Start the replacement first if the PDB of a pod can never allow its eviction, or needs more than half of timeouts.node for
-    /// the pods of one node. The plan leaves a Deployment alone that forbids extra pods, for example with the strategy Recreate.
+    /// Move a pod if its PDB can never allow the eviction, or needs more than half of timeouts.node for the pods of one node.
     WhenBlocked,
-    /// Work like WhenBlocked, and also start the replacement first for a Deployment that has only one replica and no PDB.
+    /// Also move the only pod of a Deployment without a PDB.
     Singletons,
 }
 
@@ -167,8 +160,8 @@ pub enum Surge {
 pub enum Unbudgeted {
     /// Evict all these pods at once. A workload whose replicas share a node is then down until they have started again.
     AllAtOnce,
-    /// Evict one pod of each workload at a time. Evict the next pod when the replacement of the previous pod is Ready. The plan
-    /// does not wait for a replacement that fits on no node, unless it knows of an autoscaler.
+    /// Evict the next pod of a workload when the replacement of the previous one is Ready. The plan does not wait for a replacement that
+    /// fits on no node, unless it knows of an autoscaler.
     #[default]
     OneAtATime,
 }

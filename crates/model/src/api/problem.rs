@@ -19,7 +19,7 @@ const MAX_TEXT: usize = 1024;
 /// How much a problem matters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 pub enum ProblemSeverity {
-    /// The problem holds the plan or its next run, and waiting may not help.
+    /// The problem blocks the plan or its next run, and waiting may not help.
     Error,
     /// The plan goes on, but somebody should know.
     Warning,

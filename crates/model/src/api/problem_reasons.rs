@@ -6,8 +6,8 @@ use super::{NodeStage, condition};
 reasons! {
     /// The reason of a problem that is no wait, stall, warning or impact.
     ProblemReason {
-        /// A pod crashes after the reboot of its node, or a watched node has become unhealthy. If that lasts, it becomes the error
-        /// `WatchedNodeUnhealthy`, and goes to the chat. See docs/reference/failures.md#the-watch.
+        /// A pod crashes after the reboot of its node, or a node has become unhealthy in its observation period. If that lasts, it becomes
+        /// the error `WatchedNodeUnhealthy`, and goes to the chat. See docs/reference/drainplan.md#the-observation-period.
         NodeUnhealthy,
         /// A standing plan keeps nodes cordoned, as its spec says.
         KeptOut,

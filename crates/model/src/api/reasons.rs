@@ -29,7 +29,7 @@ pub enum RemedyKind {
     Other,
 }
 
-/// Declares an enum of reasons. The comment of each value is its entry in the manual, which `make docs` writes.
+/// Declares an enum of reasons. The comment of each value is its entry in the manual, which `make generate` writes.
 macro_rules! reasons {
     ($(#[$doc:meta])* $name:ident { $($(#[doc = $meaning:literal])+ $variant:ident,)* }) => {
         $(#[$doc])*
@@ -92,7 +92,7 @@ reasons! {
         AwaitingOrder,
         /// The controller has no permission to evict the pod.
         Forbidden,
-        /// The pod cannot leave before its replacement has started, which a plan or `unblock` brings about.
+        /// The pod cannot leave before its replacement has started. A plan or `unblock` moves the pod.
         AwaitingSurge,
         /// The PDB never allows an eviction, so the plan restarts the pod when the other pods of that PDB are available.
         AwaitingRestart,
@@ -125,7 +125,7 @@ reasons! {
         BudgetExhausted,
         /// The API server refused the eviction because of the PDB's status (403, cause DisruptionBudget).
         BudgetRefused,
-        /// No PDB holds the pod, and the plan waits until the replacement for another pod of its owner is Ready.
+        /// No PDB blocks the pod, and the plan waits until the replacement for another pod of its owner is Ready.
         AwaitingReplacement,
         /// The pod has ended, and finalizers keep its object.
         FinalizerHolds,
@@ -205,7 +205,7 @@ reasons! {
         AwaitingSoak,
         /// A check does not pass, or has not passed for long enough.
         AwaitingCheck,
-        /// Another plan goes first. See docs/reference/gates.md#several-plans.
+        /// Another plan goes first. See docs/reference/drainplan.md#several-plans.
         AwaitingOtherPlan,
         /// A Job for this node or for an earlier one has not ended, or its template cannot be read. See
         /// docs/guides/maintenance.md#run-jobs.
@@ -214,13 +214,13 @@ reasons! {
         AwaitingCanary,
         /// In an upgrade the control-plane nodes go first.
         AwaitingControlPlane,
-        /// The other control-plane nodes must first show that they are alive. See docs/reference/gates.md#control-planes.
+        /// The other control-plane nodes must first show that they are alive. See docs/reference/drainplan.md#control-planes.
         AwaitingMembers,
         /// The clocks of the controller and of the API server are minutes apart.
         ClockSkew,
         /// A PDB over DaemonSet pods would have too few Ready pods without this node.
         AwaitingDaemonSet,
-        /// The condition, taint or label of the node has not held for as long as nodes.when asks.
+        /// The condition, taint or label of the node has not lasted as long as nodes.when asks.
         AwaitingSignal,
         /// The node is not Ready, so nobody can reboot or upgrade it.
         NodeNotReady,
@@ -233,8 +233,8 @@ reasons! {
         ClaimedByOther,
         /// Somebody else has cordoned the node, and nodes.whenCordoned is Skip.
         CordonedByOther,
-        /// The node waits for its turn, usually because `pace.maxConcurrentNodes` nodes are in progress. The message names the
-        /// cause. See docs/reference/gates.md#gates.
+        /// The node waits for its turn, usually because `pace.maxConcurrentNodes` nodes are in progress. The message names the cause. See
+        /// docs/reference/drainplan.md#gates.
         AwaitingSlot,
         /// Nodes with another value of pace.topologyKey are finished first.
         AwaitingDomain,
@@ -243,33 +243,32 @@ reasons! {
         /// The API server refuses to cordon the node. The message quotes the cause, such as an admission policy or a missing RBAC
         /// right. The plan tries again every few seconds. `drain` fails the node if the server keeps denying the cordon for 3 s.
         CordonRefused,
-        /// The pods are gone, but volumes are still attached to the node. See docs/reference/fields.md#after-the-drain.
+        /// The pods are gone, but volumes are still attached to the node. See docs/reference/drainplan.md#after-the-drain.
         VolumesAttached,
-        /// An evicted pod tolerates the cordon, and its replacement has no node yet. See
-        /// docs/reference/blocked-pods.md#pods-that-tolerate-the-cordon.
+        /// An evicted pod tolerates the cordon, and its replacement has no node yet. See docs/reference/drainplan.md#other-pods-that-wait.
         PodsMayReturn,
-        /// New pods have arrived on the node after its drain. See docs/reference/blocked-pods.md#pods-that-tolerate-the-cordon.
+        /// New pods have arrived on the node after its drain. See docs/reference/drainplan.md#other-pods-that-wait.
         PodsArrived,
         /// The node is empty. The plan gives load balancers time to remove it (`afterDrain.leaveLoadBalancers`). See
-        /// docs/reference/gates.md#autoscalers-and-load-balancers.
+        /// docs/reference/drainplan.md#autoscalers-and-load-balancers.
         LeavingLoadBalancers,
-        /// The node is Ready after its maintenance, but not back. See docs/reference/failures.md#when-a-node-is-back.
+        /// The node is Ready after its maintenance, but not back. See docs/reference/drainplan.md#when-a-node-is-back.
         AwaitingNodePods,
-        /// The node has rebooted or was maintained, and the plan waits until its signal has cleared. See
-        /// docs/reference/standing-plans.md#no-node-is-repaired-in-a-loop.
+        /// The node has rebooted or was maintained, and the plan waits until its fault has cleared. See
+        /// docs/reference/drainplan.md#no-node-is-repaired-in-a-loop.
         AwaitingRecovery,
         /// The node has reached its deadline, and the plan deletes the remaining pods (`onNodeTimeout: DeletePods`). See
-        /// docs/reference/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
+        /// docs/reference/drainplan.md#delete-the-pods-at-the-deadline.
         DeletingPods,
         /// The kubelet already had `afterDrain.kubeletVersion` or a newer version, the machine needed no reboot, or a retry has
         /// found no work. A dry run lists the node as `Pending`. See docs/guides/maintenance.md#upgrade-to-a-version.
         UpToDate,
         /// The fault of the node has come back within 24 hours of its repair. See
-        /// docs/reference/standing-plans.md#no-node-is-repaired-in-a-loop.
+        /// docs/reference/drainplan.md#no-node-is-repaired-in-a-loop.
         SignalReturned,
-        /// The Node object was deleted. See docs/reference/failures.md#the-node-object-is-deleted.
+        /// The Node object was deleted. See docs/reference/drainplan.md#the-node-object-is-deleted.
         NodeGone,
-        /// Somebody has uncordoned the node. See docs/reference/operations.md#uncordon-one-node.
+        /// Somebody has uncordoned the node. See docs/reference/drainplan.md#uncordon-one-node.
         UncordonedByHand,
         /// The node was not empty after `timeouts.node`, or when the plan reached `timeouts.plan`.
         TimedOut,
@@ -281,22 +280,23 @@ reasons! {
         /// The Job `jobs.maintenance` or `jobs.afterReturn` has failed, or the node has rebooted late. This ends the run. See
         /// docs/guides/maintenance.md#reboot-or-upgrade-the-node-in-a-job.
         MaintenanceJobFailed,
-        /// The node went first as a canary, and has not stayed healthy. This ends the run. See docs/reference/pace.md#canaries.
+        /// The node went first as a canary, and has not stayed healthy. This ends the run. See docs/reference/drainplan.md#canaries.
         CanaryFailed,
         /// The plan ended before the node had its turn. You find this reason in the message of the condition `Ready`.
         PlanEnded,
-        /// Another node is unhealthy after its maintenance, or has failed. See docs/reference/failures.md#after-a-failed-maintenance.
+        /// Another node is unhealthy after its maintenance, or has failed. See docs/reference/drainplan.md#after-a-failed-maintenance.
         AwaitingEarlierNode,
-        /// The reboot component has declined the request, because the machine needs no reboot. Set `afterDrain.reboot: Always`.
+        /// The reboot component has declined the maintenance request, because the machine needs no reboot. Set `afterDrain.reboot: Always`.
         RebootDeclined,
-        /// The node was back, and has not passed its watch. This ends the run. See docs/reference/failures.md#the-watch.
+        /// The node was back, and has broken in its observation period. This ends the run. See
+        /// docs/reference/drainplan.md#the-observation-period.
         FailedAfterReturn,
-        /// The maintenance had not begun at its deadline, for example because of a lock or a missing image. This counts as a failed
-        /// drain. See docs/reference/failures.md#after-a-failure.
+        /// The maintenance had not begun at its deadline, for example because of a lock or a missing image. This counts as a failed drain.
+        /// See docs/reference/drainplan.md#failures.
         MaintenanceNotBegun,
         /// It is the turn of the node, and it waits for Karpenter. See docs/guides/karpenter.md.
         AwaitingKarpenter,
-        /// A new node is not healthy yet. See docs/reference/failures.md#new-nodes.
+        /// A new node is not healthy yet. See docs/reference/drainplan.md#new-nodes.
         AwaitingNewNode,
     }
 }
@@ -349,20 +349,20 @@ reasons! {
         NodesMissing,
         /// The plan selects no node.
         NoNodes,
-        /// The plan selects more nodes than its status can hold.
+        /// The plan selects more nodes than fit into its status.
         TooManyNodes,
         /// No node is in progress, and all others have pods that cannot be evicted.
         AllBlocked,
-        /// The maintenance of a node has failed. See docs/reference/failures.md#after-a-failed-maintenance.
+        /// The maintenance of a node has failed. See docs/reference/drainplan.md#after-a-failed-maintenance.
         NodeNotBack,
         /// More nodes have a condition or a taint of `nodes.when` than `nodes.maxSignalled` allows. See
-        /// docs/reference/standing-plans.md#too-many-signals-stop-the-plan.
+        /// docs/reference/drainplan.md#too-many-faults-stop-the-plan.
         TooManySignals,
         /// The plan had ended, and was restored without its status. See docs/troubleshooting/plan-does-not-start.md#a-plan-was-restored-from-a-backup.
         Restored,
         /// The CRD is older than the controller, and cannot store the state of a node. See docs/troubleshooting/plan-does-not-start.md#an-outdated-crd.
         OutdatedCrd,
-        /// A node that has taken the place of a deleted one is not healthy. See docs/reference/failures.md#new-nodes.
+        /// A node that has taken the place of a deleted one is not healthy. See docs/reference/drainplan.md#new-nodes.
         NewNodeUnhealthy,
         /// The plan waits for Karpenter, but the controller cannot read NodeClaims. See docs/guides/karpenter.md#install.
         NodeClaimsUnreadable,
@@ -376,27 +376,27 @@ reasons! {
         /// version.
         VersionSkew,
         /// A PDB for DaemonSet pods never allows a pod to be down. The plan still takes the nodes of these pods, one at a time. See
-        /// docs/reference/gates.md#pdbs-for-daemonset-pods.
+        /// docs/reference/drainplan.md#pdbs-for-daemonset-pods.
         DaemonSetBudgetExceeded,
-        /// An eviction that a rule or `drain` asks for makes a Job fail permanently. See docs/reference/blocked-pods.md#jobs-without-a-retry.
+        /// An eviction that a rule or `drain` asks for makes a Job fail permanently. See docs/reference/drainplan.md#jobs-without-a-retry.
         JobFails,
-        /// The plan evicts the only pod of a Deployment despite `pods.surge: Singletons`, because its replacement cannot start first.
-        /// See docs/reference/blocked-pods.md#move-a-pod-without-downtime.
+        /// The plan evicts the only pod of a Deployment despite `pods.surge: Singletons`, because its replacement cannot start first. See
+        /// docs/reference/moves.md#which-pods.
         SingletonEvicted,
-        /// The replacement of an evicted pod started on the drained node, and stays there. Only `kubectl drainplan drain` gives
-        /// this warning. See docs/reference/blocked-pods.md#pods-that-tolerate-the-cordon.
+        /// The replacement of an evicted pod started on the drained node, and stays there. Only `kubectl drainplan drain` gives this
+        /// warning. See docs/reference/drainplan.md#other-pods-that-wait.
         PodCameBack,
-        /// So many nodes are in progress that the other nodes lack free capacity for the evicted pods. Set `pace.awaitCapacity`.
-        /// See docs/reference/pace.md#many-nodes-at-once.
+        /// So many nodes are in progress that the other nodes lack free capacity for the evicted pods. Set `pace.awaitCapacity`. See
+        /// docs/reference/drainplan.md#free-capacity.
         CapacityExceeded,
         /// drainplan cannot predict where some pods fit, so the plan takes their nodes one at a time. See
-        /// docs/reference/pace.md#pods-that-drainplan-cannot-place.
+        /// docs/reference/drainplan.md#pods-that-drainplan-cannot-place.
         CapacityUnknown,
         /// The plan takes a node that was kept cordoned after a failed or unfinished maintenance. The message says whether it will
         /// lift that cordon.
         WasLeftCordoned,
-        /// The plan takes a node that another plan or `drain` keeps cordoned. The message says whether it will lift that cordon.
-        /// See docs/reference/operations.md#who-lifts-a-cordon.
+        /// The plan takes a node that another plan or `drain` keeps cordoned. The message says whether it will lift that cordon. See
+        /// docs/reference/drainplan.md#which-nodes-stay-cordoned.
         WasKeptCordoned,
         /// A node has rebooted more than once in one maintenance. Check that only one tool reboots it, and that it does not crash.
         RebootedAgain,
@@ -415,20 +415,20 @@ reasons! {
         /// A repeating plan maintains a node for the third time within 24 hours. The usual cause is that the maintenance does not
         /// remove the label that selects the node. A plan keeps this count for up to 100 nodes.
         MaintainedAgain,
-        /// The plan maintains a node that somebody else has cordoned. See docs/reference/fields.md#nodes-and-maxfailednodes.
+        /// The plan maintains a node that somebody else has cordoned. See docs/reference/drainplan.md#nodes.
         CordonedByOther,
-        /// A canary was deleted before it had passed. See docs/reference/pace.md#canaries.
+        /// A canary was deleted before it had passed. See docs/reference/drainplan.md#canaries.
         CanaryLost,
         /// The condition or taint that reports a fault has returned after the repair. See
-        /// docs/reference/standing-plans.md#no-node-is-repaired-in-a-loop.
+        /// docs/reference/drainplan.md#no-node-is-repaired-in-a-loop.
         SignalReturned,
         /// After its maintenance, a node still has the label or the old version for which a standing plan took it. See
-        /// docs/reference/standing-plans.md.
+        /// docs/reference/drainplan.md#no-node-is-repaired-in-a-loop.
         NeedRemains,
         /// New nodes have needed the plan in two runs in a row. Their image is probably out of date.
         NewNodesNeedPlan,
-        /// `nodes.maxSignalled` allows all selected nodes to report a fault. A broken fault detector could therefore get all nodes
-        /// drained. Only a preflight gives this warning. See docs/reference/standing-plans.md#too-many-signals-stop-the-plan.
+        /// `nodes.maxSignalled` allows all selected nodes to report a fault. A broken fault detector could therefore get all nodes drained.
+        /// Only a preflight gives this warning. See docs/reference/drainplan.md#too-many-faults-stop-the-plan.
         NoSignalLimit,
         /// The run would end much sooner with `pace.order: Fastest`. This is only a hint, so its Event has the type Normal. See
         /// docs/reference/forecasts.md#forecast.
@@ -436,7 +436,7 @@ reasons! {
         /// Nodes would be blocked if the waiting plan ran now. See docs/reference/forecasts.md#a-waiting-plan-is-rehearsed.
         NodesWouldBlock,
         /// The plan relies on the reboot component, which does not work on the named nodes. Install or upgrade it, or check its
-        /// pods. See docs/troubleshooting/node-does-not-reboot.md#a-pod-of-the-reboot-component-is-not-ready.
+        /// pods. See docs/guides/reboots.md#a-pod-of-the-reboot-component-is-not-ready.
         NoRebootAgent,
         /// `nodes.when` or `matchLabels` has a label that begins with `drainplan.`, but that drainplan never sets, or
         /// `reboot-required` without its prefix. Correct its spelling.
@@ -446,13 +446,13 @@ reasons! {
         /// A volume is attached to the node, but neither a pod nor the kubelet uses it. The plan does not wait for this volume. If
         /// its VolumeAttachment stays, check the CSI driver.
         UnusedAttachment,
-        /// The window is shorter than `timeouts.node` and `afterDrain.leaveLoadBalancers` together, so pods do not wait for their
-        /// load balancers. See docs/reference/gates.md#autoscalers-and-load-balancers.
+        /// The window is shorter than `timeouts.node` and `afterDrain.leaveLoadBalancers` together, so pods do not wait for their load
+        /// balancers. See docs/reference/drainplan.md#autoscalers-and-load-balancers.
         NoTimeForLoadBalancers,
-        /// A watched node has been unhealthy for a minute, or a node in maintenance for two minutes after its boot. See
-        /// docs/reference/failures.md#the-watch.
+        /// A node has been unhealthy for a minute in its observation period, or for two minutes after its boot during a maintenance. See
+        /// docs/reference/drainplan.md#the-observation-period.
         WatchedNodeUnhealthy,
-        /// The plan goes on despite a failed node. See docs/reference/failures.md#after-a-failed-maintenance.
+        /// The plan goes on despite a failed node. See docs/reference/drainplan.md#after-a-failed-maintenance.
         FailurePassedOver,
         /// The annotation `drainplan.dev/maintenance` of a node is unreadable, or longer than 32 KiB. Check the node, and remove
         /// the annotation.
@@ -510,7 +510,7 @@ reasons! {
         WorkLost,
         /// Nodes reboot while a load balancer sends requests to them.
         LoadBalancerTarget,
-        /// The nodes hold the data of a known system, such as Longhorn, and the plan has no check for it.
+        /// The nodes store the data of a known system, such as Longhorn, and the plan has no check for it.
         CheckMissing,
         /// Members of a checked system can share a node, and the check runs only between nodes.
         MembersShareNode,

@@ -23,32 +23,29 @@ use super::{IntOrPercent, NodeSignal, name_rules};
 #[x_kube(validation = Rule::new("!has(self.whenNone) || has(self.selector)")
     .message("nodes.whenNone needs nodes.selector: a name without a node is taken for a typing mistake"))]
 pub struct Nodes {
-    /// Selects the nodes by their labels. The plan drains the nodes in the order of their names, unless pace sets another order.
-    /// The selector must not be empty. To select all nodes, require that the label kubernetes.io/hostname exists.
+    /// Selects the nodes by their labels. The selector must not be empty. To select all nodes, require that the label
+    /// kubernetes.io/hostname exists.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub selector: Option<NodeSelector>,
-    /// Selects the nodes by name. The plan drains the nodes in this order, unless pace sets another order. The plan does not start
-    /// while a name is unknown, and it skips a node that is deleted later.
+    /// Selects the nodes by name. The plan does not start while a name is unknown.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 5000), inner(length(min = 1, max = 253)), transform = name_rules::node_names)]
     #[x_kube(merge_strategy = ListMerge::Set)]
     pub names: Vec<String>,
-    /// The plan drains a selected node only if the node has at least one of these conditions, taints or labels. See
-    /// docs/reference/standing-plans.md. Default: drain all selected nodes.
+    /// The plan drains a selected node only if the node has one of these conditions, taints or labels. Default: drain all selected nodes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 10))]
     pub when: Vec<NodeSignal>,
-    /// How many of the selected nodes may report a fault by a condition or a taint of nodes.when. While more nodes report a fault,
-    /// the plan starts no node, because the fault detector may be wrong. Nodes that the plan keeps cordoned (state KeptOut) count
-    /// too. A plan with repeat: WhenNeeded also keeps at most this many nodes cordoned for labels. The value is a number, or a
-    /// percentage, rounded up: 20% of 12 nodes is 3 nodes. See docs/reference/standing-plans.md#too-many-signals-stop-the-plan. Default: 20%.
+    /// How many of the selected nodes may have a fault, which is a condition or a taint of nodes.when. While more nodes have one, the plan
+    /// starts no node. The value is a number, or a percentage, rounded up. See docs/reference/drainplan.md#too-many-faults-stop-the-plan.
+    /// Default: 20%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_signalled: Option<IntOrPercent>,
     /// What to do if the selector matches no node. Default: Stall.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_none: Option<WhenNone>,
-    /// What to do with a node that somebody else has cordoned, for example for a repair. Default: Drain; Skip with repeat:
-    /// WhenNeeded, and in a plan with a maintenance and a selector.
+    /// What to do with a node that somebody else has cordoned. Default: Drain; Skip with repeat: WhenNeeded, and in a plan with a
+    /// maintenance and a selector.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_cordoned: Option<WhenCordoned>,
     /// Whether `kubectl drainplan drain --selector` has found the names, so that no person has named these nodes.
@@ -73,10 +70,9 @@ impl Nodes {
 /// What to do with a node that somebody else has cordoned.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum WhenCordoned {
-    /// Drain the node like the other nodes, and leave it cordoned afterwards. A plan with a maintenance reports a warning.
-    /// A repeating plan still skips a node that another plan keeps cordoned.
+    /// Drain the node, and leave it cordoned afterwards. A repeating plan still skips a node that another plan keeps cordoned.
     Drain,
-    /// Do not drain the node. If the node is still cordoned when all other nodes have ended, it gets the phase Skipped.
+    /// Do not drain the node while it is cordoned.
     Skip,
 }
 

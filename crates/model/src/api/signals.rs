@@ -37,7 +37,7 @@ pub struct NodeSignal {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317))]
     pub condition: Option<String>,
-    /// The status that the condition must have: "True", "False" or "Unknown". Write the value in quotes. Default: "True".
+    /// The status that the condition must have, in quotes: "True", "False" or "Unknown". Default: "True".
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 7))]
     pub status: Option<String>,
@@ -45,8 +45,7 @@ pub struct NodeSignal {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 128))]
     pub contains: Option<String>,
-    /// Key of a taint on the node. The effect of the taint does not matter. The taints that Kubernetes puts on dead nodes are
-    /// refused.
+    /// Key of a taint on the node, with any effect. The taints that Kubernetes puts on dead nodes are refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317), transform = name_rules::label_key)]
     pub taint: Option<String>,
@@ -58,8 +57,8 @@ pub struct NodeSignal {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 63), transform = name_rules::label_value)]
     pub value: Option<String>,
-    /// How long the controller must see the condition, taint or label without a break before the plan drains the node.
-    /// Default: 5m for a condition or a taint, and 0s for a label.
+    /// How long the condition, taint or label must last before the plan drains the node. Default: 5m for a condition or a taint, and 0s for
+    /// a label.
     #[serde(default, rename = "for", skip_serializing_if = "Option::is_none")]
     pub for_: Option<DurationOrZero>,
 }
@@ -77,7 +76,7 @@ impl NodeSignal {
         self.status.as_deref().unwrap_or("True")
     }
 
-    /// Returns how long the signal must have held.
+    /// Returns how long the condition, taint or label must have lasted.
     #[must_use]
     pub fn duration(&self) -> SignedDuration {
         let default = if self.is_fault() { SignedDuration::from_mins(5) } else { SignedDuration::ZERO };

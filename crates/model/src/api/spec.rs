@@ -88,12 +88,12 @@ use super::{
 pub struct DrainPlanSpec {
     /// The nodes to drain. Set either selector or names.
     pub nodes: Nodes,
-    /// Pauses the plan. While this field is true, the plan starts no node, evicts no pod and orders no maintenance. A node that
-    /// reaches its deadline because of the pause is Pending again. See docs/reference/operations.md#suspend-a-plan. Default: false.
+    /// If true, the plan starts no node, evicts no pod and requests no maintenance. See docs/reference/drainplan.md#suspend-a-plan.
+    /// Default: false.
     #[serde(default, skip_serializing_if = "is_false")]
     pub suspend: bool,
-    /// If true, the plan only checks whether its nodes can be drained, and writes the result to the status. The plan cordons no
-    /// node and evicts no pod. Set the field to false to start the drain. Default: false.
+    /// If true, the plan only checks whether its nodes can be drained, and writes the result to the status. Set the field to false to start
+    /// the drain. Default: false.
     #[serde(default, skip_serializing_if = "is_false")]
     pub preflight_only: bool,
     /// How often the plan runs. A run is one pass over the nodes of the plan. Default: Once.
@@ -102,8 +102,7 @@ pub struct DrainPlanSpec {
     /// How many nodes to drain at once, and what to wait for before the next node is started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pace: Option<Pace>,
-    /// Maintenance windows. The plan starts nodes only while a window is open. onWindowEnd says what happens to a drain when the
-    /// window closes. See docs/reference/windows.md#maintenance-windows. Default: at any time.
+    /// Maintenance windows. The plan starts nodes only while a window is open. Default: at any time.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 20))]
     pub windows: Vec<Window>,
@@ -111,26 +110,24 @@ pub struct DrainPlanSpec {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 100))]
     pub exclusions: Vec<Exclusion>,
-    /// What to do with nodes that are being drained when a window ends or an exclusion begins. See
-    /// docs/reference/windows.md#the-end-of-a-window. Default: Uncordon.
+    /// What to do with nodes that are being drained when a window ends or an exclusion begins. Default: Uncordon.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_window_end: Option<OnWindowEnd>,
-    /// Time limits for the drain of a node, for its maintenance, for other waits, and for the whole plan.
+    /// Time limits for each node, and for the whole plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub timeouts: Option<Timeouts>,
-    /// What to do with a node that still has pods when timeouts.node has passed. With Uncordon and with KeepCordoned, the node
-    /// gets the phase Failed. Default: Uncordon; KeepCordoned if pods.whenBlocked is EvictOthers and repeat is not EachWindow.
+    /// What to do with a node that still has pods after timeouts.node. Default: Uncordon; KeepCordoned if pods.whenBlocked is EvictOthers
+    /// and repeat is not EachWindow.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_node_timeout: Option<OnNodeTimeout>,
-    /// How many nodes may fail before the plan ends its run, which is one pass over its nodes. For example, with 1 the second
-    /// failed node ends the run at once. The value is a number, or a percentage of the nodes of the run, rounded down. Even one
-    /// failed node makes the result Failed. A failed maintenance always ends the run, whatever this field says. Default: 100%.
+    /// How many nodes may fail before the run ends early, as a number or a percentage, rounded down. With 1, the second failed node ends
+    /// the run. A failed maintenance always ends the run. Default: 100%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_failed_nodes: Option<IntOrPercent>,
     /// Which pods may be evicted, in which order, and how.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pods: Option<PodPolicy>,
-    /// What happens to a node after its drain: which maintenance the plan waits for, and whether the plan uncordons the node.
+    /// What happens to a node after its drain.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after_drain: Option<AfterDrain>,
     /// Health checks on Kubernetes objects or on Prometheus. All checks must pass before the plan starts a node, and again after
@@ -139,9 +136,8 @@ pub struct DrainPlanSpec {
     // With `x_kube` on a field, kube would apply the transforms of this struct to that field alone.
     #[schemars(length(max = 10), extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
     pub checks: Vec<Check>,
-    /// Jobs that prepare, maintain and test each node. Each value is the name of a suspended CronJob, which serves as the
-    /// template of the Job. The CronJobs are in the namespace that the controller's flag --jobs-namespace names. This field needs
-    /// the component manifests/components/jobs.
+    /// Jobs that prepare, maintain and test each node. Each value names a suspended CronJob in the controller's --jobs-namespace, which is
+    /// the template of the Job. This field needs the component manifests/components/jobs. See docs/guides/maintenance.md#run-jobs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub jobs: Option<Jobs>,
 }
@@ -156,34 +152,27 @@ fn is_false(value: &bool) -> bool {
 #[serde(rename_all = "camelCase")]
 #[x_kube(validation = Rule::new("!(has(self.maintenance) && has(self.handOff))").message(schema::BOTH_TIMEOUTS))]
 pub struct Timeouts {
-    /// How long the drain of one node may take, counted from when the plan starts the node. onNodeTimeout says what happens when
-    /// this time has passed. Default: 15m.
+    /// How long the drain of one node may take. onNodeTimeout says what happens then. Default: 15m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<PlanDuration>,
-    /// How long the plan may be idle before its pending nodes fail. A plan is idle when no node is in progress and no node can
-    /// start, for example because a PodDisruptionBudget blocks each remaining node. A value that you set must fit into each window.
-    /// See docs/reference/gates.md#when-a-plan-idles. Default: the value of timeouts.node.
+    /// How long the plan may be idle before its pending nodes fail: no node is in progress, and no node can start. A value that you set
+    /// must fit into each window. See docs/reference/drainplan.md#when-a-plan-idles. Default: the value of timeouts.node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub idle: Option<PlanDuration>,
-    /// How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not react
-    /// to the cordon within this time, the plan uncordons the node. It tries the node up to three times, and waits longer each
-    /// time. See docs/reference/blocked-pods.md#pods-that-their-operators-move. Default: 5m.
+    /// How long the plan waits for an operator to move its own pods, before it uncordons the node. See
+    /// docs/reference/drainplan.md#pods-that-their-operators-move. Default: 5m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub operator: Option<PlanDuration>,
-    /// How long deleted pods may take to terminate, counted from the deadline of their node. This field applies only with
-    /// onNodeTimeout: DeletePods. Default: 10m.
+    /// How long deleted pods may take to terminate with onNodeTimeout: DeletePods, counted from the deadline of their node. Default: 10m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub termination: Option<PlanDuration>,
-    /// How long the maintenance of one node may take, such as a reboot, counted from when the node is empty. afterDrain.waitFor
-    /// says what ends the maintenance. If the maintenance takes longer, the run fails. Default: 1h.
+    /// How long the maintenance of one node may take, counted from when the node is empty. After that the run fails. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub maintenance: Option<PlanDuration>,
-    /// How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the run
-    /// fails. Waits in several windows add up. Default: 1h.
+    /// How long the plan waits for its checks to pass. After that the run fails. Waits in several windows add up. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checks: Option<PlanDuration>,
-    /// How long the whole plan may take, counted from its start. In a plan that repeats, the limit applies to each run, and
-    /// includes the time between its windows. No default.
+    /// How long a run may take, including the time between its windows. After that the run fails. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub plan: Option<PlanDuration>,
 }
@@ -191,16 +180,15 @@ pub struct Timeouts {
 /// What to do with a node that is not empty at its deadline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum OnNodeTimeout {
-    /// Uncordon the node, unless it was cordoned before the plan started it.
+    /// Fail the node, and uncordon it unless it was cordoned before.
     #[default]
     #[serde(alias = "Return")]
     Uncordon,
-    /// Leave the node cordoned.
+    /// Fail the node, and leave it cordoned.
     #[serde(alias = "Keep")]
     KeepCordoned,
-    /// Delete the remaining pods past their PodDisruptionBudgets, but only one pod of each budget at a time. If the node still does
-    /// not become empty, uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never
-    /// deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods. See
-    /// docs/reference/blocked-pods.md#the-last-resort-delete-the-pods-at-the-deadline.
+    /// Delete the remaining pods past their PodDisruptionBudgets, one pod of each budget at a time. The plan deletes pods only in
+    /// namespaces with the label drainplan.dev/allow-delete=true. If the node still does not become empty, uncordon it. This value needs
+    /// the component manifests/components/delete-pods. See docs/reference/drainplan.md#delete-the-pods-at-the-deadline.
     DeletePods,
 }

@@ -17,15 +17,14 @@ use super::PlanDuration;
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Window {
-    /// When the window opens, as five cron fields like in a CronJob: minute, hour, day of month, month and day of week. For
-    /// example, 0 22 * * SAT is each Saturday at 22:00. SAT#1 is the first Saturday of the month, and SAT#L is the last Saturday.
-    /// One of the two day fields must have a star.
+    /// When the window opens, as five cron fields like in a CronJob, or a shortcut such as @daily. SAT#1 is the first Saturday of the
+    /// month, and SAT#L is the last. One of the two day fields must have a star.
     #[schemars(length(max = 100))]
     #[x_kube(validation = Rule::new(r"self.matches('^\\s*(([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+|@(hourly|daily|midnight|weekly|monthly|yearly|annually))\\s*$')")
         .message("must be five cron fields (minute, hour, day of month, month, day of week), such as 0 22 * * SAT"))]
     pub schedule: String,
-    /// How long the window stays open. A window of 6h lasts six real hours, even if daylight saving time begins or ends meanwhile.
-    /// The value must be at least timeouts.node, except with onWindowEnd: Finish.
+    /// How long the window stays open, in real time even if the clocks change. The value must be at least timeouts.node, except with
+    /// onWindowEnd: Finish.
     pub duration: PlanDuration,
     /// IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -137,25 +136,26 @@ fn instant(text: &str, days: i8, zone: &TimeZone) -> Result<Timestamp, jiff::Err
 /// How often a plan runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum Repeat {
-    /// Run once, and then end the plan.
+    /// Run once.
     #[default]
     Once,
-    /// Start a new run each time a window opens, if the previous run has ended. This value needs windows with gaps between them,
-    /// and excludes KeepCordoned.
+    /// Start a run each time a window opens, if the previous run has ended. This value needs windows with gaps between them, and excludes
+    /// KeepCordoned.
     EachWindow,
-    /// Start a run whenever a node needs maintenance. nodes.when and afterDrain.kubeletVersion say which nodes need maintenance. If the
-    /// plan has windows, a window must be open.
+    /// Start a run whenever a node matches nodes.when, or is older than afterDrain.kubeletVersion. If the plan has windows, one must be
+    /// open. See docs/reference/drainplan.md#standing-plans.
     WhenNeeded,
 }
 
 /// What happens to nodes that are being drained when a window ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum OnWindowEnd {
-    /// Uncordon these nodes, and drain them again in the next window.
+    /// Uncordon these nodes, and drain them again in the next window. A drain starts only if timeouts.node fits into the rest of the
+    /// window.
     #[default]
     #[serde(alias = "Return")]
     Uncordon,
-    /// Continue until these nodes are done, and start no other node.
+    /// Continue until these nodes are done. Drains start until the window closes.
     Finish,
 }
 

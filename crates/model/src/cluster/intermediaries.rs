@@ -113,6 +113,8 @@ impl LoadBalancer {
 }
 
 /// A Service that selects the pods of one ReplicaSet, by their `pod-template-hash`.
+///
+/// On a live cluster, `explain` and `status` do not read these Services, so they may advise `unblock` in vain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RevisionService {
     pub namespace: Text,

@@ -202,8 +202,8 @@ impl Node {
     /// Returns since when its NodeClaim has drifted.
     #[must_use]
     pub fn replacement_required_since(&self) -> Option<Timestamp> {
-        self.labels.get(names::REPLACEMENT_REQUIRED)?;
-        self.annotations.get(names::REPLACEMENT_REQUIRED_SINCE)?.parse().ok()
+        let since = self.annotations.get(names::REPLACEMENT_REQUIRED_SINCE)?;
+        if self.labels.get(names::REPLACEMENT_REQUIRED).is_some() { since.parse().ok() } else { None }
     }
 
     /// Whether Karpenter has created the node.

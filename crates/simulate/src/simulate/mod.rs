@@ -1,4 +1,4 @@
-//! A simulated cluster and clock, with the controller in it. `make fuzz` searches for errors with it.
+//! A simulated cluster and clock, with the controller in it. `make simulate NAME=fuzz` searches for errors with it.
 //!
 //! The controller runs the same [`drainplan_planner::planner::decide`] and [`drainplan_planner::reconciler::Reconciler`] as in production. Around it
 //! are simple models of the API server, the disruption controller, the controllers that create pods, the scheduler and the

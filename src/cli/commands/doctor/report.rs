@@ -246,7 +246,7 @@ impl DoctorReport {
     fn extra_replicas(&self, width: usize) -> String {
         let flags = ClusterFlags { kubectl: self.cluster_flags.clone(), ..ClusterFlags::default() };
         let note = |message: &Message| {
-            let text = format!("Note: {}. Take it back with this command:", message.cause(usize::MAX));
+            let text = format!("Note: {}. Take it back with this command:", message.whole_cause());
             let command = message.remedies.iter().find_map(|remedy| remedy.command.as_ref()?.line(&flags));
             table::paragraph(&text, width) + &command.map_or_default(|line| format!("  {line}\n"))
         };

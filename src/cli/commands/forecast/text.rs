@@ -140,7 +140,9 @@ fn headline(forecast: &Forecast, wording: &Wording) -> String {
     }
     let has_note = |reason| forecast.not_checked.iter().any(|gap| gap.reason == reason);
     let result = match blocked {
-        0 if has_note("HeldNow") => "is held now (see the note). If it went on, it would be done".to_owned(),
+        0 if has_note("HeldNow") => {
+            "is blocked now (see the note). If it went on, it would be done".to_owned()
+        }
         0 if has_note("NewNodes") => {
             "depends on new nodes from the autoscaler. With them it will be done".to_owned()
         }

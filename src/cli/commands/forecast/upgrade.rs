@@ -153,7 +153,7 @@ pub fn text(report: &UpgradeForecast, layout: &Layout, shows_all: bool) -> Strin
         }
     }
     let prose = |texts: Vec<String>| -> String {
-        texts.iter().map(|text| text_of(&pen.prose("", &Style::new(), text, usize::MAX))).collect()
+        texts.iter().map(|text| text_of(&pen.prose("", &Style::new(), text))).collect()
     };
     let mut parts = vec![
         paragraph(&report.headline(), layout.width),

@@ -75,7 +75,7 @@ impl Values {
             ("Lost", &self.lost),
             ("Not read", &self.not_read),
             ("Deletes data, as kured does", &self.deletes_data),
-            ("Can hold a reboot that kured would do", &self.holds),
+            ("Can delay a reboot that kured would do", &self.holds),
             ("Differs", &self.differs),
         ] {
             if !notes.is_empty() {

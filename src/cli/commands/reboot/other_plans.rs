@@ -10,7 +10,7 @@ use crate::cli::read::plans::excluded_until;
 pub fn warning(other: &DrainPlan, reboot: &DrainPlanSpec, now: Timestamp) -> Option<Problem> {
     let status = other.status.as_ref();
     let mut states = Vec::new();
-    let mut consequence = "That does not hold this reboot";
+    let mut consequence = "That does not delay this reboot";
     if let Some(failed) = status.and_then(|status| status.stopped_by.first()) {
         states.push(compose!(
             "is stalled, because node {} failed its maintenance ({})",
@@ -64,7 +64,7 @@ mod tests {
         assert_eq!(about(false, &Value::Null), None);
         assert_eq!(
             about(true, &Value::Null).unwrap(),
-            "plan weekly for these nodes is suspended. That does not hold this reboot."
+            "plan weekly for these nodes is suspended. That does not delay this reboot."
         );
     }
 

@@ -95,7 +95,7 @@ impl Health {
         if plans.is_none() {
             health
                 .not_checked
-                .push("you may not list DrainPlans, so plans show only by the nodes that they hold");
+                .push("you may not list DrainPlans, so plans show only by the nodes that they reserve");
         }
         let has_work = health.plans.iter().any(PlanHealth::needs_controller);
         // Files without plans may have left them out.
@@ -189,7 +189,7 @@ impl Health {
             ));
         }
         if self.has_controller {
-            parts.push(text_of(&pen.prose("✓ ", &console::Style::new(), "the controller runs", 1)));
+            parts.push(text_of(&pen.cut_prose("✓ ", &console::Style::new(), "the controller runs", 1)));
         }
         parts.retain(|part| !part.is_empty());
         (!parts.is_empty()).then(|| parts.join("\n"))

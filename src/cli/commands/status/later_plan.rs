@@ -50,7 +50,7 @@ pub fn text(plan: &DrainPlan, layout: &Layout) -> String {
     };
     let sentence =
         headline::of_ended(plan, &pen.wording).unwrap_or_else(|| format!("{} {state}", plan.name_any()));
-    text_of(&pen.prose("", &Style::new(), &sentence, usize::MAX))
+    text_of(&pen.prose("", &Style::new(), &sentence))
 }
 
 #[cfg(test)]

@@ -93,14 +93,14 @@ pub async fn run(global: &Global, source: &Source) -> anyhow::Result<Outcome> {
     source.ensure_all_namespaces()?;
     let mut cluster = match source.read(&Scope::All).await {
         Err(error) if request_errors::is_forbidden(&error) => anyhow::bail!(
-            "status reads all namespaces, whatever -n says, and you may not do that. To see what holds the pods of one namespace, run: \
+            "status reads all namespaces, whatever -n says, and you may not do that. To see what blocks the pods of one namespace, run: \
              kubectl drainplan explain --all -n {}",
             shell_word(global.namespace.as_deref().unwrap_or("NAMESPACE"))
         ),
         read => read?,
     };
     if source.may_lack_objects() && cluster.budgets().next().is_none() {
-        warn(&format!("the files have no PDBs, so no pod counts as held; {DUMP}"));
+        warn(&format!("the files have no PDBs, so no pod counts as blocked; {DUMP}"));
     }
     anyhow::ensure!(
         cluster.node_count() > 0,
@@ -274,11 +274,10 @@ impl DrainsReport {
 
     fn extra_text(&self, layout: &Layout) -> Option<String> {
         let pods = self.extra_pods.len();
-        let remedy =
-            " A move should have ended, so no helper seems to run. kubectl drainplan unblock ends it.";
+        let remedy = " A move should have ended, so no program seems to look after it. kubectl drainplan unblock ends it.";
         let text = format!(
             "{} {} beside a replacement: {}.{}",
-            count(pods, "extra pod"),
+            count(pods, "moving pod"),
             plural(pods, "runs", "run"),
             list(&self.extra_pods),
             if self.has_overdue_move { remedy } else { "" }

@@ -12,7 +12,7 @@ use crate::cli::terminal::layout::Layout;
 use crate::cli::terminal::table::padded;
 
 pub const FOOTER: &str = "No workload or PDB is changed. Press Ctrl-C when the drains have ended.";
-const DISCONNECTED: &str = "The API server does not answer. No move or restart begins or ends until it does, and the extra pods go on serving.";
+const DISCONNECTED: &str = "The API server does not answer. No move or restart begins or ends until it does, and the moving pods go on serving.";
 const SAME_NAME: &str = "kubectl drain knows a pod only by its name. If it still tries to evict a restarted pod of a StatefulSet, its node is \
                          already empty: interrupt that drain, and run it again.";
 const QUOTAS_UNREAD: &str = "The ResourceQuotas could not be listed, and a full one would refuse a replacement. \
@@ -78,7 +78,7 @@ impl Row {
     /// Says what happens now.
     fn during(workload: &HelpedWorkload) -> Self {
         let HelpedWorkload { extra_pods, ready_pods, allows_eviction, deletes, .. } = *workload;
-        let (extra, held) = (count(extra_pods, "extra pod"), count(workload.held_pods, "pod"));
+        let (extra, held) = (count(extra_pods, "moving pod"), count(workload.held_pods, "pod"));
         let restarts = extra_pods == 0 && workload.restart.is_some();
         let (mark, text) = match (&workload.obstacle, &workload.delay) {
             (Some(_), _) if extra_pods == 0 => return Self::before(workload),
@@ -115,10 +115,9 @@ impl Row {
         let pen = Pen { layout, wording: layout.wording() };
         let head = format!("{sign} {}  ", padded(&self.name, width));
         let mut lines = if head.chars().count() * 2 > layout.width {
-            [vec![layout.paint(&style, head.trim_end())], pen.prose("    ", &style, &self.text, usize::MAX)]
-                .concat()
+            [vec![layout.paint(&style, head.trim_end())], pen.prose("    ", &style, &self.text)].concat()
         } else {
-            pen.prose(&head, &style, &pen.wording.sentence(&self.text), usize::MAX)
+            pen.prose(&head, &style, &pen.wording.sentence(&self.text))
         };
         lines.extend(self.remedy.iter().flat_map(|remedy| pen.remedy(remedy)));
         lines
@@ -137,7 +136,7 @@ fn table(mut rows: Vec<Row>, layout: &Layout) -> Vec<Vec<String>> {
 }
 
 fn prose(text: &str, layout: &Layout) -> Vec<String> {
-    Pen { layout, wording: layout.wording() }.prose("", &Style::new(), text, usize::MAX)
+    Pen { layout, wording: layout.wording() }.prose("", &Style::new(), text)
 }
 
 fn of_nodes(nodes: &[String]) -> String {
@@ -171,8 +170,10 @@ pub fn preview(
     };
     let verdict = match workloads.len() {
         0 => "No PDB needs help with its pods as they are now.".to_owned(),
-        all if all == helped => format!("{help} {} that PDBs would hold in a drain.", count(all, "workload")),
-        all => format!("{help} {helped} of {} that PDBs would hold in a drain.", count(all, "workload")),
+        all if all == helped => {
+            format!("{help} {} that PDBs would block in a drain.", count(all, "workload"))
+        }
+        all => format!("{help} {helped} of {} that PDBs would block in a drain.", count(all, "workload")),
     };
     let mut lines = prose(&format!("{verdict} {}", of_nodes(nodes)), layout);
     if !workloads.is_empty() {
@@ -221,7 +222,7 @@ pub fn consequences(restarts: bool, layout: &Layout) -> String {
 
 /// Returns the live view while nothing is known about the workloads.
 pub fn disconnected(layout: &Layout) -> Vec<String> {
-    Pen { layout, wording: layout.wording() }.prose("✗ ", &Style::new().red(), DISCONNECTED, usize::MAX)
+    Pen { layout, wording: layout.wording() }.prose("✗ ", &Style::new().red(), DISCONNECTED)
 }
 
 /// Returns the live view.

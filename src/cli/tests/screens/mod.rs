@@ -1,4 +1,4 @@
-//! Whole screens from the simulation. `make screens` writes the snapshots again; read them as their user would.
+//! Whole screens from the simulation. `make generate` writes the snapshots again; read them as their user would.
 
 mod scene;
 

@@ -276,7 +276,9 @@ fn no_function(call: &CallExpr) -> String {
         _ if call.target.is_some() && !types::function(name).is_empty() => {
             format!("write {name}(x), not x.{name}()")
         }
-        _ => format!("there is no function {name} in checks; docs/reference/checks.md lists the functions"),
+        _ => format!(
+            "there is no function {name} in checks; docs/reference/drainplan.md#expressions lists the functions"
+        ),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The CEL expression of a check. No message of this folder has a value of an object.
 //!
 //! [`checker`] refuses what the API server refuses in an admission policy, with the signatures in [`types`]. [`functions`] and
-//! [`time`] add to the CEL crate. `docs/reference/checks.md` lists the differences that remain. [`fields`] refuses the fields that
+//! [`time`] add to the CEL crate. `docs/reference/drainplan.md#expressions` lists the differences that remain. [`fields`] refuses the fields that
 //! the kind lacks, and those that are [`hidden`].
 
 mod checker;

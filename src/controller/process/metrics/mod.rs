@@ -1,4 +1,4 @@
-//! The controller's metrics. `make docs` writes `docs/reference/metrics.md` from their help texts.
+//! The controller's metrics. `make generate` writes `docs/reference/metrics.md` from their help texts.
 //!
 //! Labels have fixed values, except for the names of plans, of nodes and of the 50 budgets that block longest. Series with such a
 //! name are computed at each scrape, so they end with the plan or the wait.
@@ -322,8 +322,10 @@ const NODE_DRAIN: (&str, &str) = (
     "The time from the start of a node until it was empty. Failed nodes do not count",
 );
 const STATUS_WRITES: (&str, &str) = ("status_writes", "The number of writes to the status of plans");
-const NODE_PATCHES: (&str, &str) =
-    ("node_patches", "The number of patches that set or remove a claim, a cordon, a taint or a condition");
+const NODE_PATCHES: (&str, &str) = (
+    "node_patches",
+    "The number of patches that set or remove a reservation, a cordon, a taint or a condition",
+);
 const MOVE_STEPS: (&str, &str) = (
     "move_steps",
     "The number of patches of pods whose replacement starts first. A move is begun, and then ends without a patch if its pod is evicted",

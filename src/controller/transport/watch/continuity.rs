@@ -68,7 +68,7 @@ struct State {
 enum Phase {
     /// Changes may be missing, and nothing has been done about it yet.
     Failed,
-    /// A list is complete, and its watch has not begun.
+    /// A list is complete, and its observation period has not begun.
     Listed { began: Instant },
     /// A short watch runs from one version, and should reach the newest one.
     CatchingUp { from: u64, newest: u64, idle_steps: u32, follows_list: bool },

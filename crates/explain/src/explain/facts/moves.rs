@@ -255,7 +255,7 @@ fn no_place(cluster: &Cluster, pod: &Pod, owners: Owners<'_>, clock: &Clock) -> 
     }
     gathers_against(cluster, pod).map(|key| {
         format!(
-            "all replicas could end up with the same {key}, because their topology spread counts the extra pod; add matchLabelKeys: \
+            "all replicas could end up with the same {key}, because their topology spread counts the moving pod; add matchLabelKeys: \
              [{}] to that constraint",
             names::TEMPLATE_HASH
         )

@@ -35,7 +35,7 @@ pub fn awaiting_surge(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(Explanation {
         outlook: if slow.is_some() || trouble.is_some() { Outlook::MayClear } else { Outlook::WillClear },
         message: compose!(
-            "{}. So a replacement starts first ({by}), and Deployment {} runs an extra pod until that one is Ready{}. Then {}.{starting}",
+            "{}. So a replacement starts first ({by}), and Deployment {} runs one pod more until that one is Ready{}. Then {}.{starting}",
             cause(case, need),
             owners.deployment.name,
             startup(cluster, owners),

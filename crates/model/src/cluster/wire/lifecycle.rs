@@ -80,9 +80,7 @@ impl Lifecycle {
 /// Returns the seconds of the first `sleep 5` in a command or in its script.
 fn slept(command: &[String]) -> Option<i64> {
     let words = command.iter().flat_map(|part| part.split(|c: char| !c.is_ascii_alphanumeric()));
-    let mut words = words.filter(|word| !word.is_empty());
-    words.find(|word| *word == "sleep")?;
-    let time = words.next()?;
+    let time = words.filter(|word| !word.is_empty()).skip_while(|word| *word != "sleep").nth(1)?;
     time.strip_suffix('s').unwrap_or(time).parse().ok()
 }
 

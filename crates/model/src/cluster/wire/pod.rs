@@ -28,7 +28,7 @@ const DEFAULT_GRACE_SECONDS: i64 = 30;
 /// How far the clock of a node may be behind the one of the API server. Both write times into a pod.
 const CLOCK_DIFFERENCE: SignedDuration = SignedDuration::from_secs(5);
 
-/// A pod. A field that is added here has to be added to `controller/transport/protobuf/fields.rs` too, and to the end-to-end case 29.
+/// A pod. A field that is added here has to be added to `controller/transport/protobuf/fields.rs` too, and to the end-to-end case `reads_pods_alike_from_protobuf_and_json`.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct WirePod {

@@ -104,7 +104,7 @@ pub struct HelpedWorkload {
     pub ready_pods: usize,
     /// Whether no eviction can succeed, so that its ReplicaSet deletes the pods.
     pub deletes: bool,
-    /// Whether the status of its PDB allows the eviction of an extra pod now.
+    /// Whether the status of its PDB allows the eviction of a moving pod now.
     pub allows_eviction: bool,
     /// The mount paths of the emptyDir volumes that these pods lose when they leave.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]

@@ -48,7 +48,7 @@ pub enum MoveEnd {
     Uncordon,
     /// Its ReplicaSet is being replaced, wants no pods, or is gone.
     Rollout,
-    /// Its Deployment has more extra pods than its `maxSurge` allows.
+    /// Its Deployment has more moving pods than its `maxSurge` allows.
     Surplus,
     /// The helper ends.
     Stop,

@@ -147,7 +147,7 @@ fn reserve(
         && (judged.is_moved_by_operator() || spend(ctx, &judged.judgement.spends))
 }
 
-/// Whether the budget of a pod counts an extra pod that is about to be deleted.
+/// Whether the budget of a pod counts a moving pod that is about to be deleted.
 fn is_about_to_shrink(ctx: &Context<'_>, draft: &PlanDraft<'_>, judged: &JudgedPod) -> bool {
     (draft.policy.surges() || !ctx.taken.returning.is_empty())
         && Owners::of(ctx.cluster, &judged.pod).is_some_and(|Owners { set, deployment }| {

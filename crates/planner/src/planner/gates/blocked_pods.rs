@@ -73,7 +73,7 @@ fn protected(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods)
     let mut first = None;
     let mut count = 0;
     let timeout = draft.plan.spec.node_timeout();
-    // The protection also holds the eviction that follows the `atMost` of a rule.
+    // The protection also blocks the eviction that follows the `atMost` of a rule.
     let is_protected = |pod: &Pod, wait: &Wait| match wait.reason {
         Reason::AwaitingCompletion => {
             wait.outlook == Outlook::WillClear

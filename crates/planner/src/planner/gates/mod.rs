@@ -45,7 +45,7 @@ use crate::planner::draft::hold::{Ends, Hold, Moment};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::order::precedence::Precedence;
 
-/// A gate: its name in `docs/reference/gates.md`, when it is asked, and how.
+/// A gate: its name in `docs/reference/drainplan.md#gates`, when it is asked, and how.
 pub struct Gate(
     #[allow(dead_code, reason = "a test compares the names with the manual")] pub &'static str,
     &'static [Moment],
@@ -77,8 +77,8 @@ struct Case<'c, 'a> {
 #[rustfmt::skip]
 #[allow(clippy::enum_glob_use, reason = "a gate takes one line")]
 pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
-    Gate("signal", &[Choice], EachNode(|c| signal::hold(c.draft, c.node))),
-    Gate("held by others", &[Preflight, Rehearsal, Choice, Maintenance], EachNode(|c| unavailable::held_by_others(c.draft, c.ctx, c.node, c.moment))),
+    Gate("nodes.when", &[Choice], EachNode(|c| signal::hold(c.draft, c.node))),
+    Gate("in use by others", &[Preflight, Rehearsal, Choice, Maintenance], EachNode(|c| unavailable::held_by_others(c.draft, c.ctx, c.node, c.moment))),
     Gate("maintainable", &[Preflight, Choice], EachNode(|c| maintainable::hold(c.draft, c.ctx, c.node))),
     Gate("reboot needed", &[Choice], EachNode(|c| maintainable::needs_no_reboot(c.draft, c.ctx, c.node))),
     Gate("Karpenter", &[Preflight, Choice], EachNode(|c| karpenter::hold(c.draft, c.ctx, c.node, c.moment))),

@@ -79,7 +79,7 @@ pub fn after_claim(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Opt
         return None;
     }
     (Claim::on(node)?.uid == draft.uid()).then(|| {
-        let message = "the plan first removes its earlier claim from the node".to_owned();
+        let message = "the plan first removes its earlier reservation from the node".to_owned();
         Hold::new(NodeReason::AwaitingSlot, Scope::Node, Ends::Uncertain, message)
     })
 }

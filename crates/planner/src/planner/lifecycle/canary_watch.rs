@@ -111,11 +111,11 @@ fn awaited(
             (failure.cause.as_str(), ctx.now)
         }
         _ if let Some(worse) = ctx.found.unhealthy.get(name) => {
-            (&*worse.cause.cause(usize::MAX), after(worse.fails_at, QUIET + CORDON_TIME))
+            (&*worse.cause.whole_cause(), after(worse.fails_at, QUIET + CORDON_TIME))
         }
         _ if ctx.cluster.node(name).is_none() => ("its Node object was deleted", latest),
         _ if ctx.will_be_released(name) => return Some(("a plan works on it".into(), None)),
-        SoakEnd::Unknown => ("its watch has not begun", latest),
+        SoakEnd::Unknown => ("its observation period has not begun", latest),
     };
     Some((why.into(), Some(deadline)))
 }

@@ -15,7 +15,7 @@
 //! A new maintenance can begin while an earlier one has failed or is watched. It inherits that failure and that watch.
 //!
 //! [`marks`] reads the record of a Node, and [`request`] its request. [`stop`] says which plans a failure stops, and how it ends.
-//! `docs/reference/states.md` draws the states.
+//! `docs/reference/drainplan.md#the-states-of-a-maintenance` draws the states.
 
 pub mod marks;
 pub mod next;

@@ -387,7 +387,7 @@ mod tests {
 
     #[test]
     fn the_manual_draws_each_transition() {
-        let page = include_str!("../../../../../docs/reference/states.md");
+        let page = include_str!("../../../../../docs/reference/drainplan.md");
         let chapter = page.split("\n## The states of a maintenance\n").nth(1).unwrap();
         let diagram = chapter.split("```text\n").nth(1).unwrap().lines().take_while(|line| *line != "```");
         let (mut from, mut drawn) = ("", BTreeSet::new());

@@ -43,7 +43,7 @@ pub fn step(
                 state.drained_at = Some(ctx.now);
                 state.canary = None;
                 return Some(Next::Done(Some(
-                    "rebooted during the drain, which has ended the signal".into(),
+                    "rebooted during the drain, so it no longer matches nodes.when".into(),
                 )));
             }
             None => ("the node and its DaemonSet pods are Ready".to_owned(), deadline),

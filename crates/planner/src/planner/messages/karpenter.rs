@@ -64,7 +64,7 @@ pub fn prevented_by(pod: &Pod, cause: &Message) -> Message {
 
 /// The plan does not let Karpenter evict a pod.
 pub fn held_for_pod(pod: &Message) -> Message {
-    compose!("the plan keeps its hold on the node because of {}", pod)
+    compose!("the plan keeps Karpenter away from the node because of {}", pod)
 }
 
 /// Describes the budgets of a pod that a plan would evict, or leave on its node.

@@ -245,7 +245,7 @@ pub fn awaiting_soak(node: Option<&str>, since: Timestamp, until: Timestamp) -> 
 
 /// Adds why these replacements hold back all nodes, also in the fastest order.
 pub fn unusual_start(awaiting: &Message) -> Message {
-    compose!("{}; a replacement that is overdue or in trouble holds back all nodes", awaiting)
+    compose!("{}; a replacement that is overdue or in trouble delays all nodes", awaiting)
 }
 
 /// Pods on the nodes in progress will use a budget for a long time.
@@ -300,7 +300,7 @@ pub fn operator_timed_out(
 /// A node gets no try, because its operator has not reacted on these nodes.
 pub fn not_tried(silent: &[&str]) -> String {
     format!(
-        "not tried, because the same operator still holds its pods on {}; the next run or a retry begins with the untried nodes",
+        "not tried, because the same operator still blocks its pods on {}; the next run or a retry begins with the untried nodes",
         list(silent)
     )
 }
@@ -330,9 +330,9 @@ pub fn came_back(node: &str, pods: &[String]) -> String {
 /// Another plan or command holds the node.
 pub fn held_by(name: &str, is_command: bool) -> String {
     if is_command {
-        format!("held by `kubectl drainplan drain` of {name}")
+        format!("reserved by `kubectl drainplan drain` of {name}")
     } else {
-        format!("held by plan {name}")
+        format!("reserved by plan {name}")
     }
 }
 
@@ -424,7 +424,7 @@ pub fn cordon_refused(why: &str) -> String {
 /// The claim of a deleted plan or of a killed command is still on a node.
 pub fn claim_remains(owner: &str) -> String {
     format!(
-        "the controller has not yet removed the claim of {owner}, which no longer exists; the log of the controller says if the API server refuses that"
+        "the controller has not yet removed the reservation of {owner}, which no longer exists; the log of the controller says if the API server refuses that"
     )
 }
 

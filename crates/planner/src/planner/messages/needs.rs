@@ -25,7 +25,7 @@ pub fn observed(needs: &Needs) -> Message {
     let until = first.until.as_ref().map_or_default(|at| Message::from(at.0));
     let others = match observed.count() {
         0 => String::new(),
-        others => format!(", and signals of {} are observed", count(others, "more node")),
+        others => format!(", and {} may follow", count(others, "more node")),
     };
     compose!("{} will be drained if its {} lasts until {}{others}", first.name, first.cause, until)
 }
@@ -77,7 +77,7 @@ pub fn too_many_signals(faulty: &[Text], kept_out: &[Text], selected: usize, lim
         [] => String::new(),
         nodes => {
             format!(
-                ". Nodes that are kept cordoned count until they are deleted, or uncordoned and without a signal: {}",
+                ". Nodes that are kept cordoned count until they are deleted, or uncordoned and without a match of nodes.when: {}",
                 list(nodes)
             )
         }

@@ -186,5 +186,5 @@ pub const QUOTAS_UNREAD: &str = "the ResourceQuotas cannot be listed, and a full
 
 /// A check does not pass, and time alone will not change that.
 pub fn check_cannot_pass(name: &str, why: &str) -> String {
-    format!("check {name} would hold the first node: {why}")
+    format!("check {name} would block the first node: {why}")
 }

@@ -47,7 +47,7 @@ pub fn look_at_plan(plan: &str) -> Remedy {
 
 #[must_use]
 pub fn explain_node(node: &str) -> Remedy {
-    Remedy::run("see what holds its pods now", Command::drainplan(["explain", "node", node]))
+    Remedy::run("see what blocks its pods now", Command::drainplan(["explain", "node", node]))
 }
 
 #[must_use]

@@ -69,7 +69,7 @@ pub fn yields_to_pod(node: &str, awaited: &str, pod: &Pod) -> String {
 /// Such a node is not drained again yet.
 pub fn awaiting_end_of_watch(node: &str, until: Timestamp) -> Message {
     compose!(
-        "waits until the watch of node {node} ends at {}, because its first drain may have made that node unhealthy",
+        "waits until the observation period of node {node} ends at {}, because its first drain may have made that node unhealthy",
         until
     )
 }

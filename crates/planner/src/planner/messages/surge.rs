@@ -9,7 +9,7 @@ use jiff::Timestamp;
 use crate::planner::decision::pod_patch::MoveEnd;
 
 pub const NO_ROOM_FOR_MOVE: &str = "no node has room for it beside the other pods that have to leave";
-pub const UNUSED_MOVE: &str = "nobody has used the eviction that the PDB allowed, and the HorizontalPodAutoscaler would grow with the extra pod";
+pub const UNUSED_MOVE: &str = "nobody has used the eviction that the PDB allowed, and the HorizontalPodAutoscaler would grow with the moving pod";
 pub const NOT_TAKEN: &str = "Karpenter has not begun within 10 minutes; its Events on the node say why";
 pub const NO_DELETION_IN_SERVICE: &str =
     "only a deletion can free the pod, and on a node that has only drifted that needs a plan or a drain";
@@ -68,7 +68,7 @@ pub fn restarted(plan: Option<&str>, pod: &str, node: &str, budgets: &str, cost:
 /// A pod is handed to its Deployment.
 pub fn move_begins(pod: &str, deployment: &str, node: &str) -> String {
     format!(
-        "pod {pod} has to leave node {node}, so its replacement starts first: Deployment {deployment} runs it as an extra pod \
+        "pod {pod} has to leave node {node}, so its replacement starts first: Deployment {deployment} keeps the old pod running \
          until then"
     )
 }
@@ -90,7 +90,7 @@ pub fn cause_of_end(end: &MoveEnd) -> &str {
         MoveEnd::Removal => "its replacement runs",
         MoveEnd::Uncordon => "its node is in service again",
         MoveEnd::Rollout => "its Deployment no longer wants pods of that ReplicaSet",
-        MoveEnd::Surplus => "its Deployment can use no such extra pod",
+        MoveEnd::Surplus => "its Deployment can use no such move",
         MoveEnd::Stop => "the help for the drain has ended",
         MoveEnd::Postponed => "the budget of its NodePool has no room now",
         MoveEnd::Unused => "no drainer has used the eviction that its PDB allowed for ten minutes",

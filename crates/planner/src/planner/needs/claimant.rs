@@ -1,4 +1,4 @@
-//! Which cordons a plan may lift, and which nodes it leaves alone. `docs/reference/operations.md` has the table.
+//! Which cordons a plan may lift, and which nodes it leaves alone. `docs/reference/drainplan.md#which-nodes-stay-cordoned` has the table.
 
 use drainplan_model::api::{DrainPlan, NodeSignal, Then, WhenCordoned};
 use drainplan_model::cluster::{Claim, Node};

@@ -176,7 +176,9 @@ impl Judge<'_> {
     /// Returns from when on a label counts again, if the work of another plan may have removed its cause. drainplan's own labels never
     /// outlast their cause, and a fault does not wait.
     fn settled_at(&self, node: &Node, signal: &NodeSignal) -> Option<Timestamp> {
-        signal.label.as_ref().filter(|label| !label.starts_with(names::PREFIX))?;
+        if signal.label.as_ref()?.starts_with(names::PREFIX) {
+            return None;
+        }
         let work = NodeRecord::on(node).ok()?.filter(|work| !self.digests.contains(&work.spec))?;
         Some(after(work.finished_at?, SETTLING))
     }

@@ -229,7 +229,7 @@ fn advance_left(job: &mut JobStatus, ctx: &Context<'_>, may_start: bool) {
         enter(job, JobPhase::Cancelled, String::new(), ctx.now);
     } else if !job.phase.has_ended() && ctx.now >= job.deadline.0 {
         let message = describe(job, ctx);
-        enter(job, JobPhase::Failed, message.cause(usize::MAX), ctx.now);
+        enter(job, JobPhase::Failed, message.whole_cause(), ctx.now);
     } else if !job.phase.has_ended() {
         ctx.wake(job.deadline.0);
         if may_start {

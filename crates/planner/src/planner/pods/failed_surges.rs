@@ -74,7 +74,7 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, p
         });
         if let Some(mut wait) = by_budget.unwrap_or_else(|| Some(ctx.explainer.stays_single(&judged.pod))) {
             wait.message = messages::surge_failed(&wait.message, &why);
-            // The extra pod is being removed. That must not look as if this pod was about to leave.
+            // The moving pod is being removed. That must not look as if this pod was about to leave.
             wait.outlook = Outlook::NeverClears;
             judged.set_wait(wait);
         }

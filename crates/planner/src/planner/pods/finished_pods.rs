@@ -35,8 +35,8 @@ pub fn evict_obstacles(ctx: &Context<'_>, policy: &PodPolicy, pods: &mut [Judged
 
 /// Returns the budget that a pod waits for, if it cannot be computed.
 fn failing_budget(judged: &JudgedPod) -> Option<&BudgetKey> {
-    judged.judgement.wait.as_ref().filter(|wait| wait.reason == Reason::BudgetSyncFailed)?;
-    judged.judgement.spends.first()
+    let wait = judged.judgement.wait.as_ref()?;
+    if wait.reason == Reason::BudgetSyncFailed { judged.judgement.spends.first() } else { None }
 }
 
 /// Judges the pods because of which a budget cannot be computed, if all are on this node, have finished, and may be evicted.

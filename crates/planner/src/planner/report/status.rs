@@ -96,7 +96,7 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
         (Some(node), _) => messages::deleted_when_back(node),
         (None, Some(why)) => compose!("the plan is deleted when its Jobs have ended; {}", why),
         (None, None) if status.jobs.is_empty() => {
-            "the plan is deleted when its claims are removed from the nodes".into()
+            "the plan is deleted when its reservations are removed from the nodes".into()
         }
         (None, None) => "the plan is deleted when its Jobs have ended".into(),
     };

@@ -160,7 +160,7 @@ fn a_node_waits_for_the_plan_that_holds_it() {
     world = world.plan("q", &over(&["a"], &json!({})));
     world.step();
     assert_eq!(world.status("q").node_counts.as_ref().unwrap().pending, 1);
-    assert_eq!(world.status("q").conditions[0].message, "0 of 1 node done; node a: held by plan p");
+    assert_eq!(world.status("q").conditions[0].message, "0 of 1 node done; node a: reserved by plan p");
     world.run(None);
     assert_eq!((world.phase("p"), world.phase("q")), (PlanPhase::Completed, PlanPhase::Completed));
     assert_eq!(world.evicted, ["web-0"]);

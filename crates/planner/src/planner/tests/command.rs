@@ -59,7 +59,7 @@ fn does_not_touch_what_belongs_to_plans() {
     world.step();
     assert!(world.changes.iter().all(|(node, _)| node == "a"), "{:?}", world.changes);
     let held = world.node_status("alice@host", "b").message.clone();
-    assert_eq!(held.as_deref(), Some("held by plan kernel"));
+    assert_eq!(held.as_deref(), Some("reserved by plan kernel"));
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn a_controller_waits_for_a_command_until_its_claim_has_ended() {
     world = world.plan("kernel", &over(&["a"], &json!({"timeouts": {"node": "1h"}})));
     world.step();
     let held = world.node_status("kernel", "a").message.clone();
-    assert_eq!(held.as_deref(), Some("held by `kubectl drainplan drain` of alice@host"));
+    assert_eq!(held.as_deref(), Some("reserved by `kubectl drainplan drain` of alice@host"));
     world.wait(30);
     assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(180)));
     assert!(world.cordoned("a"));

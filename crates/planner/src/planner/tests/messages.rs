@@ -46,11 +46,11 @@ fn names_the_plan_that_holds_its_nodes() {
     world.step();
     let node = world.node_status("q", "a");
     assert_eq!((node.phase, node.reason.as_deref()), (NodePhase::Pending, Some("ClaimedByOther")));
-    assert_eq!(node.message.as_deref(), Some("held by plan p"));
+    assert_eq!(node.message.as_deref(), Some("reserved by plan p"));
     let ready = condition(&world, "q", "Ready").1;
-    assert_eq!(ready, "0 of 3 nodes done, 1 draining; node a: held by plan p");
+    assert_eq!(ready, "0 of 3 nodes done, 1 draining; node a: reserved by plan p");
     let told = events_between("q", None, world.status("q"));
-    assert_eq!(on_plan(&told, "ClaimedByOther"), ["1 node: a: held by plan p"]);
+    assert_eq!(on_plan(&told, "ClaimedByOther"), ["1 node: a: reserved by plan p"]);
     assert_eq!(on_plan(&told, "NodeBlocked"), Vec::<&str>::new());
     let again = events_between("q", Some(world.status("q")), world.status("q"));
     assert_eq!(again, [], "told once");

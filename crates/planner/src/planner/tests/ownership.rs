@@ -1,4 +1,4 @@
-//! Who lifts a cordon that a claim has found, row by row of the table in `docs/reference/operations.md`.
+//! Who lifts a cordon that a claim has found, row by row of the table in `docs/reference/drainplan.md#which-nodes-stay-cordoned`.
 
 use drainplan_model::api::{NeedState, StallReason};
 use drainplan_model::cluster::NodeCondition;

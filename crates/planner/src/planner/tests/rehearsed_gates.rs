@@ -106,7 +106,7 @@ fn a_check_keeps_failing() {
         assert_eq!(world.errors().is_empty(), world.now < START + SignedDuration::from_mins(10));
         world.after(10);
     }
-    assert!(world.errors().contains("check volumes would hold the first node"), "{}", world.errors());
+    assert!(world.errors().contains("check volumes would block the first node"), "{}", world.errors());
 }
 
 #[test]

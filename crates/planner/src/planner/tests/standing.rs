@@ -204,7 +204,7 @@ fn a_flapping_signal_drains_once_and_one_that_returns_keeps_the_node_out() {
     world.report("a", false);
     world.sicken("b");
     world.assert_says(
-        "Nodes that are kept cordoned count until they are deleted, or uncordoned and without a signal: a",
+        "Nodes that are kept cordoned count until they are deleted, or uncordoned and without a match of nodes.when: a",
     );
     world.cluster.delete_node("a");
     world.run(None);

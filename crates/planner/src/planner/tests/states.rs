@@ -1,4 +1,4 @@
-//! The state of a maintenance after sequences from ordinary operations, as `docs/reference/states.md` draws it.
+//! The state of a maintenance after sequences from ordinary operations, as `docs/reference/drainplan.md#the-states-of-a-maintenance` draws it.
 
 use drainplan_model::api::{JobStep, MaintenanceState};
 use drainplan_model::cluster::Resources;

@@ -186,7 +186,7 @@ fn at_once(mut world: World) -> usize {
     world.in_progress().len()
 }
 
-/// Examples of the attach limits that docs/reference/pace.md describes.
+/// Examples of the attach limits that docs/reference/drainplan.md#pace describes.
 #[test]
 fn volumes_hold_nodes_back_only_near_the_assumed_limit() {
     let fuller = [[10; 11].as_slice(), &[20]].concat();

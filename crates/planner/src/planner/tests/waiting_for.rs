@@ -23,8 +23,10 @@ fn two_nodes(changes: &Value) -> World {
 
 #[test]
 fn the_manual_lists_the_gates_in_their_order() {
-    let table =
-        include_str!("../../../../../docs/reference/gates.md").split("\n| gate | reason ").nth(1).unwrap();
+    let table = include_str!("../../../../../docs/reference/drainplan.md")
+        .split("\n| gate | reason ")
+        .nth(1)
+        .unwrap();
     let rows = table.lines().skip(2).take_while(|line| line.starts_with('|'));
     let listed: Vec<&str> = rows.filter_map(|row| row.split('|').nth(1)).map(str::trim).collect();
     assert_eq!(listed, GATES.iter().map(|gate| gate.0).collect::<Vec<_>>());

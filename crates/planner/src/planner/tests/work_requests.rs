@@ -422,7 +422,7 @@ fn a_claim_that_cannot_be_removed_is_reported_and_fails_the_node() {
         }
         let node = world.node_status("p", "a");
         assert_eq!(node.phase, phase);
-        assert!(node.message.as_ref().unwrap().contains("the claim of gone"), "{node:?}");
+        assert!(node.message.as_ref().unwrap().contains("the reservation of gone"), "{node:?}");
         world.wait(60);
     }
 }

@@ -69,7 +69,7 @@ fn of_cordon(draft: &PlanDraft<'_>, node: &Node) -> Option<(WarningReason, Strin
     let (reason, condition) = match keeper {
         Keeper::Failure { .. } => (WarningReason::WasLeftCordoned, " and the node is healthy"),
         Keeper::Signal { plan, .. } | Keeper::Plan { plan, .. } if plan == draft.name() => return None,
-        Keeper::Signal { .. } => (WarningReason::WasKeptCordoned, " and the signal has cleared"),
+        Keeper::Signal { .. } => (WarningReason::WasKeptCordoned, " and it no longer matches nodes.when"),
         Keeper::Plan { .. } | Keeper::Command if uncordons => (WarningReason::WasKeptCordoned, ""),
         Keeper::Plan { .. } | Keeper::Command | Keeper::Foreign => {
             return spec

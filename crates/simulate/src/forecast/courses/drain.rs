@@ -1,4 +1,6 @@
 //! The drain of one node, as kubectl does it: all evictions at once, and each refused one again after five seconds.
+//!
+//! A provider is assumed to notice when its node is empty. kubectl may instead go on evicting a new pod with the same name.
 
 use std::sync::Arc;
 

@@ -57,7 +57,10 @@ fn at_once(pool: &Pool<'_>) -> String {
         IntOrPercent::Percent(share) => format!("{share} of the nodes"),
     };
     let or_more = strategy.common_percent.map(|(percent, _)| {
-        let most = if percent < 100 { format!("{percent}%") } else { strategy.most_at_once.to_string() };
+        let most = match strategy.most_at_once {
+            Some(nodes) if percent == 100 => nodes.to_string(),
+            _ => format!("{percent}%"),
+        };
         format!(" (or {most}, which takes less time than shown)")
     });
     format!("{nodes} at a time{}", or_more.unwrap_or_default())

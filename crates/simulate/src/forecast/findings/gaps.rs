@@ -91,8 +91,8 @@ fn gaps_of(cluster: &Cluster, pod: &Pod) -> impl Iterator<Item = Gap> {
     );
     let last_replica = (
         "LastReplicas",
-        "may hold its node for the last replica of a volume",
-        "may hold their nodes for the last replica of a volume",
+        "may block its node for the last replica of a volume",
+        "may block their nodes for the last replica of a volume",
     );
     let is_storage = System::per_node_resource(pod).is_some();
     unknown
@@ -155,7 +155,10 @@ fn hooks(plan: &DrainPlan) -> impl Iterator<Item = NotChecked> {
     };
     let held = if plan.spec.suspend { Some("it is suspended") } else { held.map(|found| &*found.message) };
     let held = held.map(|why| {
-        ("HeldNow", format!("the plan does not go on now, and this time holds only from when it does: {why}"))
+        (
+            "HeldNow",
+            format!("the plan does not go on now, and this time counts only from when it does: {why}"),
+        )
     });
     held.into_iter().chain(assumed).map(|(reason, message)| NotChecked { reason, pods: 0, message })
 }

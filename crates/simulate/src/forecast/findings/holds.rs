@@ -126,7 +126,7 @@ fn of_protection(
     let end = limit
         .map(|limit| format!(". Karpenter deletes it within the terminationGracePeriod of {}", span(limit)));
     let text = format!(
-        "{who} holds {held}, because it has the annotation {}{}",
+        "{who} blocks {held}, because it has the annotation {}{}",
         names::DO_NOT_DISRUPT,
         end.unwrap_or_default()
     );

@@ -134,7 +134,8 @@ impl UpgradeQuestion {
             let lasting = pool.budgets.iter().filter(|budget| budget.times.is_none());
             lasting.filter_map(|budget| budget.nodes.rounded_up(members.len())).min().unwrap_or(usize::MAX)
         });
-        let bounded = |number: usize| number.min(strategy.most_at_once).min(nodes.len()).max(1);
+        let most = strategy.most_at_once.map_or(nodes.len(), |limit| limit.min(nodes.len()));
+        let bounded = |number: usize| number.min(most).max(1);
         let at_once = bounded(of_budgets.or(strategy.at_once.rounded_up(nodes.len())).unwrap_or(1));
         let common = strategy.common_percent.map_or(0, |(percent, _)| (nodes.len() * percent).div_ceil(100));
         let is_own = |it: &&PoolSettings| it.provider == provider || provider == Provider::Karpenter;

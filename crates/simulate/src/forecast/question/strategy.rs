@@ -60,7 +60,7 @@ pub struct Strategy {
     /// While the real number is unknown: the percentage that a common tool sets instead, and that tool.
     pub common_percent: Option<(usize, &'static str)>,
     /// The provider drains no more nodes at once, whatever these say.
-    pub most_at_once: usize,
+    pub most_at_once: Option<usize>,
     pub no_drain: Option<NoDrain>,
     /// How long the drain of a node may take. Karpenter reads that from each NodeClaim.
     pub timeout: Option<i64>,
@@ -99,7 +99,7 @@ impl Strategy {
             new_nodes,
             at_once: IntOrPercent::Int(1),
             common_percent: None,
-            most_at_once: usize::MAX,
+            most_at_once: None,
             no_drain: None,
             timeout: None,
             at_limit: AtLimit::ForcesPods,

@@ -79,8 +79,12 @@ impl<'q> Cases<'q> {
             let has_cause =
                 !expected.causes.is_empty() || worst.iter().any(|(_, course)| !course.causes.is_empty());
             let is_decided = has_cause && !lacks_room && !trials.simulator.question.changes.has_excuses;
-            let affordable = if is_decided { spare } else { usize::MAX };
-            others.extend(variations(pool, spare.clamp(1, most)).take(affordable));
+            let all = variations(pool, spare.clamp(1, most));
+            if is_decided {
+                others.extend(all.take(spare));
+            } else {
+                others.extend(all);
+            }
         }
         let courses = trials.run_all(&others, &[])?;
         worst.extend(others.into_iter().zip(courses));

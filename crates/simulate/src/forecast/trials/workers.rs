@@ -69,7 +69,7 @@ impl fmt::Display for Progress {
             Self::Slowest => f.write_str("simulating the worst case"),
             Self::Advice(changes) => write!(f, "trying {}", list(changes)),
             Self::Upgrade { pool, ended } => {
-                write!(f, "simulating the upgrade of pool {pool}: trial {}", ended + 1)
+                write!(f, "simulating the upgrade of pool {pool}: attempt {}", ended + 1)
             }
         }
     }

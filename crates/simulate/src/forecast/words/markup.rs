@@ -153,14 +153,14 @@ mod tests {
             Block::Table(&["Pool"], vec![vec!["a|b".to_owned()]]),
             Block::Problem {
                 is_error: true,
-                lead: "PDB shop/web-1 holds it.".to_owned(),
+                lead: "PDB shop/web-1 blocks it.".to_owned(),
                 text: "At 10:30: 50%".to_owned(),
                 steps: vec![step],
             },
         ];
         assert_eq!(
             markdown(&blocks),
-            "| Pool |\n| --- |\n| `a\\|b` |\n\n**PDB shop/web-1 holds it.** At 10:30: 50%\n\n\
+            "| Pool |\n| --- |\n| `a\\|b` |\n\n**PDB shop/web-1 blocks it.** At 10:30: 50%\n\n\
              - `<b>x</b>` `[a](b)` `*b*` `@all` `#1` `https://e.example` `www.e.example` `:tada:` `a|b` `` `c`<U+000A># `` d\n  \
              ````\n  kubectl get '```<i>'\n  ````\n"
         );

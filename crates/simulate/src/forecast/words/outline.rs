@@ -49,7 +49,7 @@ impl UpgradeForecast {
             (Some(name), []) if has_accepted => {
                 format!("Namespace {name} has only accepted findings for the next upgrade of {all}")
             }
-            (Some(name), []) => format!("Nothing in namespace {name} holds the next upgrade of {all}"),
+            (Some(name), []) => format!("Nothing in namespace {name} blocks the next upgrade of {all}"),
             (Some(name), _) => match failing.iter().filter(is_own).count() {
                 0 => format!(
                     "The next upgrade of {} of {all} could not be checked for namespace {name}",
@@ -145,7 +145,7 @@ fn once_for_each_budget(causes: Listed<'_>) -> Listed<'_> {
     }
     for (own, first) in &mut firsts {
         let others = others.remove(&(first.object.clone(), first.reason.clone())).unwrap_or_default();
-        for (verb, is_error) in [("also holds", true), ("may also hold", false)] {
+        for (verb, is_error) in [("also blocks", true), ("may also block", false)] {
             let pools = others.iter().filter(|(pool, it)| it.is_error() == is_error && pool.name != own.name);
             let pools = Vec::from_iter(pools.map(|(pool, _)| &pool.name).collect::<BTreeSet<_>>());
             if !pools.is_empty() {

@@ -206,7 +206,7 @@ fn rules_to_paste(forecast: &Forecast) -> String {
             let _ = writeln!(
                 html,
                 "<div class=\"problem\"><p>{}: {}.</p>\n<pre>{}</pre></div>",
-                escape(&problem.message.cause(usize::MAX)),
+                escape(&problem.message.whole_cause()),
                 escape(&remedy.text),
                 lines.join("\n")
             );

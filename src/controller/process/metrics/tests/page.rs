@@ -1,4 +1,4 @@
-//! Generates the table of docs/reference/metrics.md. `make docs` writes it, and otherwise the test fails if it is out of date.
+//! Generates the table of docs/reference/metrics.md. `make generate` writes it, and otherwise the test fails if it is out of date.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -121,10 +121,10 @@ fn the_page_documents_every_metric() {
     let (before, after) = (page.split_once(BEGIN).unwrap().0, page.split_once(END).unwrap().1);
     let header = "| metric | type | labels | meaning |\n| --- | --- | --- | --- |\n";
     let new = format!("{before}{BEGIN}\n\n{header}{}\n{END}{after}", rows.concat());
-    if std::env::var_os("MAKE_DOCS").is_some() {
+    if std::env::var_os("GENERATE").is_some() {
         std::fs::write(PAGE, new).unwrap();
     } else {
-        assert!(page == new, "docs/reference/metrics.md is not what the code says: run make docs");
+        assert!(page == new, "docs/reference/metrics.md is not what the code says: run make generate");
     }
 }
 

@@ -27,7 +27,7 @@ const KARPENTER_LIMIT: SignedDuration = SignedDuration::from_mins(10);
 const NEXT_EVICTION: SignedDuration = SignedDuration::from_secs(15);
 /// How long the PDB of a move by the controller stays open without an eviction.
 const OPEN_LIMIT: SignedDuration = SignedDuration::from_mins(10);
-/// How long an unused extra pod stays beside an autoscaler that counts memory.
+/// How long an unused moving pod stays beside an autoscaler that counts memory.
 const UNUSED_LIMIT: SignedDuration = SignedDuration::from_mins(1);
 /// The same once that autoscaler has added a replica. It adds the next one after 15 s, and `kubectl drain` tries again after 5 s.
 const GROWING_LIMIT: SignedDuration = SignedDuration::from_secs(8);
@@ -156,7 +156,7 @@ impl<'a> Extra<'_, 'a> {
     /// Returns why the move ends although it is wanted: a drainer has had the time to evict a pod.
     fn unused(&self, owners: Owners<'a>) -> Option<MoveEnd> {
         let is_open_for = |time| self.is_open_for(owners, time) == Some(true);
-        // Such an autoscaler adds replicas for as long as an extra pod stays.
+        // Such an autoscaler adds replicas for as long as a moving pod stays.
         if self.scene.cluster.autoscaler_of(owners.deployment).is_some_and(|it| it.counts_memory) {
             let limit = if owners.set.replicas > self.record.replicas { GROWING_LIMIT } else { UNUSED_LIMIT };
             return is_open_for(limit).then(|| MoveEnd::Failed(messages::UNUSED_MOVE.to_owned()));

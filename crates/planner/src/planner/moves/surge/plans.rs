@@ -72,7 +72,7 @@ pub fn hold_back_others(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut Evi
     for judged in &mut pods.pods {
         let is_stronger =
             judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason <= Reason::AwaitingSurge);
-        // A pod with a budget that has just opened uses the extra pod, which frees the next move.
+        // A pod with a budget that has just opened uses the moving pod, which frees the next move.
         if !is_stronger && !judged.pod.terminating() && judged.pod.moving.is_none() {
             judged.set_wait(ctx.explainer.behind_surge(&judged.pod, &awaited));
         }

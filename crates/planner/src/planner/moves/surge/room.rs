@@ -56,7 +56,7 @@ impl<'r, 'a> Room<'r, 'a> {
     }
 }
 
-/// Returns the pods that get their room first: those that wait for a node beside an extra pod, and those that drains will evict.
+/// Returns the pods that get their room first: those that wait for a node beside a moving pod, and those that drains will evict.
 fn comes_first<'c>(cluster: &'c Cluster, nodes: &'c [LeavingNode<'_>]) -> impl Iterator<Item = &'c Arc<Pod>> {
     let emptied = nodes.iter().filter(|on| on.stage != Stage::Drifted).map(|on| on.node);
     let removed = cluster.nodes_with_drain_sign().map(AsRef::as_ref).filter(|node| node.has_removal_taint());

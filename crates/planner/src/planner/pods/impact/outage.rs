@@ -1,7 +1,7 @@
 //! Whether a workload loses all its Ready pods during a run.
 //!
 //! Replicas that are apart today need not stay so: the first drain may put them together, and the next one evicts them all. Nobody
-//! knows what the scheduler will choose, so each workload is named to which that can happen. `make impacts` compares this with runs.
+//! knows what the scheduler will choose, so each workload is named to which that can happen. `make simulate NAME=impacts` compares this with runs.
 
 use std::collections::BTreeSet;
 

@@ -39,7 +39,7 @@ pub const HARMLESS_IN_CLUSTER: &[&str] = &[
 pub fn default() -> Strategy {
     Strategy {
         common_percent: Some((33, "Terraform's module")),
-        most_at_once: 100,
+        most_at_once: Some(100),
         timeout: Provider::Eks.timeout(),
         at_limit: AtLimit::Fails,
         pause: 60,
@@ -49,6 +49,7 @@ pub fn default() -> Strategy {
     }
 }
 
+/// EKS does not say whether this strategy waits for each new node. The forecast assumes that it does.
 pub fn minimal() -> Strategy {
     Strategy { name: "minimal", new_nodes: NewNodes::AfterEach, ..default() }
 }

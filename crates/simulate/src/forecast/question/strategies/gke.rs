@@ -56,7 +56,7 @@ pub fn surge(max_surge: u16, max_unavailable: u16) -> Strategy {
     let in_place = if max_surge == 0 { InPlace::All } else { InPlace::AtMost(max_unavailable.into()) };
     Strategy {
         at_once: IntOrPercent::Int(i32::from(max_surge) + i32::from(max_unavailable)),
-        most_at_once: 100,
+        most_at_once: Some(100),
         timeout: Provider::Gke.timeout(),
         longer_timeout: Some("use a blue-green upgrade, in which GKE can wait for more than an hour"),
         ..Strategy::new(
@@ -100,7 +100,7 @@ pub fn for_node(mut strategy: Strategy, node: &Node) -> Strategy {
         *is_awaited = node.labels.get("cloud.google.com/gke-spot").is_none_or(|it| **it != *"true");
         // Nobody can choose the settings of Autopilot.
         if node.name.starts_with("gk3-") {
-            (strategy.common_percent, strategy.most_at_once) = (Some((100, "Autopilot")), 20);
+            (strategy.common_percent, strategy.most_at_once) = (Some((100, "Autopilot")), Some(20));
         }
     }
     strategy
