@@ -49,7 +49,7 @@ rules:
   resources: [services]
   # list, watch: only to find the pods behind load balancers. Plans also work without them.
   verbs: [get, list, watch]
-# Know how few replicas a workload may have, and whether it would grow with an extra pod. Plans also work without this.
+# Know how few replicas a workload may have, and whether it would grow with a moving pod. Plans also work without this.
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers]
   verbs: [list, watch]

@@ -1,4 +1,4 @@
-# What each value of reboot.system sets: docs/reference/reboot-component.md#operating-systems. A sentinel or an interval in your values takes precedence.
+# What each value of reboot.system sets: docs/guides/reboots.md#operating-systems. A sentinel or an interval in your values takes precedence.
 # With reboot.privileged=false no command can run, so fileWithoutPrivileges is the sentinel then.
 
 # The component checks by itself that updates create /var/run/reboot-required.

@@ -3,6 +3,7 @@
 # The shell only keeps the output on the screen. Names are its arguments, and never a part of its script.
 # The kubeconfig is passed as a variable, because it may be empty or a list of files. A single file also becomes a flag, which
 # suggested commands repeat. printenv reads it, because k9s would write the value of a variable into the script.
+# k9s turns the names 0, 1, f and t into booleans, so the keys do not work for objects with these names.
 plugins:
   drainplan-explain-node:
     shortCut: x

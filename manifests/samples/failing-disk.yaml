@@ -1,4 +1,4 @@
-# This plan drains a worker whose disk is failing, and keeps the node cordoned. See docs/reference/standing-plans.md.
+# This plan drains a worker whose disk is failing, and keeps the node cordoned. See docs/reference/drainplan.md#standing-plans.
 #   kubectl apply -f manifests/samples/failing-disk.yaml
 #   kubectl drainplan status failing-disk
 # The plan never ends, and acts at any time of the day. When you have repaired a node, run: kubectl uncordon NODE

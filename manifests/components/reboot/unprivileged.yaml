@@ -1,4 +1,4 @@
-# A patch that takes the privileges from the container `machine`: docs/reference/reboot-component.md#without-privileges. With kustomize, list this file
+# A patch that takes the privileges from the container `machine`: docs/guides/reboots.md#without-privileges. With kustomize, list this file
 # under `patches`. The chart applies it with reboot.privileged=false.
 apiVersion: apps/v1
 kind: DaemonSet

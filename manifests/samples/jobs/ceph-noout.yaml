@@ -9,7 +9,7 @@
 #   kubectl apply -f manifests/samples/jobs/ceph-noout.yaml
 #   kubectl get drainplan ceph-noout --watch
 # The plan starts at once, on the nodes with the label pool=storage. It reboots nothing: for that, add jobs.maintenance as in
-# update-and-reboot.yaml. Add the check for Rook from docs/reference/checks.md too, so that Ceph recovers before the next node starts.
+# update-and-reboot.yaml. Add the check for Rook from docs/reference/drainplan.md#checks too, so that Ceph recovers before the next node starts.
 #
 # Give both Jobs the image of your CephCluster, because an older client may not know the type of the key.
 #

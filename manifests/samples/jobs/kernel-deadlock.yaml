@@ -1,5 +1,5 @@
 # This plan drains and reboots a worker with a kernel deadlock. If the deadlock comes back within 24 hours, the plan drains the node and
-# keeps it cordoned. The plan needs node-problem-detector, which sets the condition, and the component `jobs`; see docs/reference/standing-plans.md.
+# keeps it cordoned. The plan needs node-problem-detector, which sets the condition, and the component `jobs`; see docs/reference/drainplan.md#standing-plans.
 #   kubectl apply -f manifests/samples/jobs/kernel-deadlock.yaml
 #   kubectl drainplan status kernel-deadlock
 # The plan never ends, and acts at any time of the day. If a node does not become empty, the plan does not reboot it, and tries again

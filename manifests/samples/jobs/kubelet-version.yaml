@@ -1,5 +1,5 @@
 # This plan keeps the kubelet of every worker at one version, also on nodes that join later. It is for kubeadm clusters on Debian and
-# Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/reference/standing-plans.md. Upgrade the control plane first.
+# Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/reference/drainplan.md#standing-plans. Upgrade the control plane first.
 # Copy this file, and replace vX.Y.Z at its end with the version of the control plane. The API server refuses the plan until then.
 #   kubectl apply -f kubelet-version.yaml
 #   kubectl drainplan status kubelet-version
