@@ -16,7 +16,7 @@ use kube::ResourceExt as _;
 
 use super::answer::plan::{BudgetForecast, Forecast, Slowest};
 use super::courses::limits::Limit;
-use super::courses::plan::{Course, Watch, run_watched};
+use super::courses::plan::{Course, Watch, rehearse, run_watched};
 use super::findings::plan::report;
 use super::findings::{minimum, new_machines, unread};
 use super::question::plan::Question;
@@ -56,7 +56,7 @@ pub fn forecast_on(
     let plan = find(question)?;
     let (course, slowest) = range(question, plan, workers);
     let course = course.map_err(|limit| beyond(question, limit))?;
-    let answer = judged(question, plan, course.clone(), slowest, Vec::new());
+    let answer = judged(question, plan, course.clone(), slowest, Vec::new())?;
     first(&answer);
     if answer.blocked_nodes() > 0 {
         // Nobody wants a failure sooner, and the advice would change with the correction.
@@ -87,7 +87,7 @@ pub fn verdict(question: &Question, go_on: &dyn Fn() -> ControlFlow<()>) -> Resu
     let course = run_watched(question, plan, &mut |_, _| go_on()).map_err(|limit| beyond(question, limit))?;
     let slowest = course.ended_at.is_some().then(|| slowest(question, plan, go_on));
     let costs = budgets::costs(&course);
-    Ok(judged(question, plan, course, slowest, costs))
+    judged(question, plan, course, slowest, costs)
 }
 
 /// Returns the answer with its verdict.
@@ -97,7 +97,7 @@ fn judged(
     course: Course,
     slowest: Option<Simulated>,
     costs: Vec<BudgetForecast>,
-) -> Forecast {
+) -> Result<Forecast, NoForecast> {
     let mut answer = report(plan, question, course, costs);
     if answer.ends_at.is_some() {
         match slowest {
@@ -118,6 +118,10 @@ fn judged(
             })
             .cloned(),
     );
+    // A plan from a file has no status that could foresee its next run.
+    if answer.nodes.is_empty() && answer.ends_at.is_some() && !foresees_blocked_nodes(&answer) {
+        answer.warnings.extend(rehearse(question, plan).map_err(|limit| beyond(question, limit))?);
+    }
     answer.warnings.extend(at_minimum(question, plan, &answer));
     let nodes: Vec<_> = answer.nodes.iter().filter_map(|node| question.cluster.node(&node.name)).collect();
     answer.unread = unread::problems(&question.cluster, &nodes, plan.spec.method().follows_drift);
@@ -128,13 +132,17 @@ fn judged(
         slowest.message = risks.first().map(|risk| risk.message.to_string());
     }
     answer.result = answer.verdict();
-    answer
+    Ok(answer)
+}
+
+fn foresees_blocked_nodes(answer: &Forecast) -> bool {
+    answer.warnings.iter().any(|warning| warning.known_reason() == Some(WarningReason::NodesWouldBlock))
 }
 
 /// Warns of budgets that block at the minimum of an autoscaler. They foresee a failure only for a run that begins later.
 fn at_minimum(question: &Question, plan: &DrainPlan, answer: &Forecast) -> Vec<PlanWarning> {
     let would_block = WarningReason::NodesWouldBlock.as_str();
-    if answer.warnings.iter().any(|warning| warning.reason == would_block) {
+    if foresees_blocked_nodes(answer) {
         // The rehearsal has named them.
         return Vec::new();
     }

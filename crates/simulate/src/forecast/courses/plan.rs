@@ -31,6 +31,8 @@ const STALLED: SignedDuration = SignedDuration::from_mins(1);
 const SHORTEST_WAIT: SignedDuration = SignedDuration::from_secs(2);
 /// How long after the end of the plan its last pods may take to find a node.
 const SETTLING: SignedDuration = SignedDuration::from_secs(10);
+/// The first rehearsal of the largest cluster has ended by then.
+const REHEARSAL: SignedDuration = SignedDuration::from_mins(10);
 /// A plan that has not ended by then does not end.
 const HORIZON: SignedDuration = SignedDuration::from_hours(24 * 400);
 
@@ -125,7 +127,7 @@ pub fn run_within(
     plan: &DrainPlan,
     watch: Watch<'_>,
 ) -> Result<Course, Limit> {
-    let mut world = world(question, cluster);
+    let mut world = world(question, cluster, false);
     let mut steps = 0..max_steps;
     let mut step =
         |world: &mut World, until| steps.next().map(|_| world.step(until)).ok_or(Limit::Steps(max_steps));
@@ -197,12 +199,29 @@ pub fn run_within(
     Ok(course)
 }
 
+/// Returns what the controller's rehearsal would say about the blocked nodes of a plan that has nothing to do now.
+pub fn rehearse(question: &Question, plan: &DrainPlan) -> Result<Option<PlanWarning>, Limit> {
+    let Bounded { cluster, max_steps } = limits::bound(&question.cluster, plan, question.now)?;
+    let mut world = world(question, cluster, true);
+    for _ in 0..max_steps {
+        if !world.step(question.now + REHEARSAL) {
+            let plans = world.store().plans().filter(|plan| plan.name_any() == question.plan);
+            let mut warnings = plans.flat_map(|plan| &plan.status).flat_map(|status| &status.warnings);
+            return Ok(warnings
+                .find(|it| it.known_reason() == Some(WarningReason::NodesWouldBlock))
+                .cloned());
+        }
+        world.take_trace();
+    }
+    Err(Limit::Steps(max_steps))
+}
+
 fn awaited_window(status: &DrainPlanStatus) -> Option<Timestamp> {
     if status.phase == Some(PlanPhase::Scheduled) { Some(status.next_window.as_ref()?.0) } else { None }
 }
 
 /// Returns a simulated cluster with the plans and a controller in it.
-fn world(question: &Question, mut cluster: Cluster) -> World {
+fn world(question: &Question, mut cluster: Cluster, rehearses: bool) -> World {
     // No simulated driver publishes devices, so no node may wait for one.
     cluster.set_devices(Devices { published: None, is_outdated: false, ..cluster.devices().clone() });
     let learner = Learner::new(&question.cluster, &question.assumptions, question.now);
@@ -213,7 +232,7 @@ fn world(question: &Question, mut cluster: Cluster) -> World {
         search_pause: resolution::search_pause(shortest),
         listed_done: 0,
         assumes_checks_pass: true,
-        rehearses: false,
+        rehearses,
         ..question.settings.clone()
     };
     let timing = resolution::timing(&cluster, shortest);

@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use super::{Objects, forecast, over};
+use crate::forecast::Verdict;
 
 #[test]
 fn an_operator_that_only_a_rule_shows_reacts() {
@@ -46,6 +47,23 @@ fn a_standing_plan_takes_the_nodes_that_need_it_now() {
     assert!(one.starts_at.unwrap().duration_since(one.now).as_secs() >= 300, "the signal has to last");
     let all = with_sick(2);
     assert!(all.ends_at.is_none() && all.message.unwrap().contains("nodes.maxSignalled allows 1"));
+}
+
+#[test]
+fn a_standing_plan_without_work_fails_if_a_budget_would_block_its_next_run() {
+    let spec = json!({"nodes": {"selector": {"matchExpressions": [{"key": "spare", "operator": "DoesNotExist"}]},
+        "when": [{"label": "example.com/reboot"}]}, "repeat": "WhenNeeded", "afterDrain": {"waitFor": "Reboot"}});
+    // The rehearsal takes 50 nodes at a time, and begins with the last ones.
+    let names: Vec<String> = (0..120).map(|number| format!("n{number:03}")).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let under = |budget| {
+        forecast(&Objects::nodes(&names).service("db", &["n000"], 5).budget("db", &budget).ask(&spec))
+            .unwrap()
+    };
+    let blocked = under(json!({"minAvailable": 1}));
+    assert_eq!(blocked.result, Verdict::Fails);
+    assert!(blocked.warnings.iter().any(|it| it.message.contains("shop/db")), "{:?}", blocked.warnings);
+    assert_eq!(under(json!({"maxUnavailable": 1})).result, Verdict::Succeeds);
 }
 
 #[test]
