@@ -428,7 +428,10 @@ pub fn only_plan(file: &str, text: &str) -> Result<DrainPlan, FileError> {
                     let has_own_lines = text.contains('\n') && !text.contains("\n---");
                     let line = if has_own_lines { flaw::line_of(text, &field) } else { None };
                     let line = line.map_or_default(|line| format!("line {line}, "));
-                    let problem = serde::de::Error::custom(format!("{line}{}: {problem}", field.join(".")));
+                    // A rule about several fields names them itself.
+                    let place =
+                        if field.is_empty() { String::new() } else { format!("{line}{}: ", field.join(".")) };
+                    let problem = serde::de::Error::custom(format!("{place}{problem}"));
                     Err(FileError::InvalidPlan { file, problem })
                 }
             }

@@ -464,3 +464,11 @@ fn a_wrong_duration_is_reported_with_its_line() {
     let error = crate::cluster::only_plan("plan.yaml", text).unwrap_err().to_string();
     assert!(error.contains("line 7, spec.timeouts.node: ") && !error.contains("column"), "{error}");
 }
+
+#[test]
+fn an_error_about_no_single_field_of_a_plan_has_no_place() {
+    let plan = "apiVersion: drainplan.dev/v1alpha1\nkind: DrainPlan\nmetadata: {name: p}\nspec:\n  nodes: {names: [a]}\n  \
+        afterDrain: {then: Uncordon}\n  exclusions: [{start: 12-20, end: 2028-01-02}]\n";
+    let message = super::only_plan("x.yaml", plan).unwrap_err().to_string();
+    assert!(message.starts_with("x.yaml has an invalid DrainPlan: exclusions need days"), "{message}");
+}
