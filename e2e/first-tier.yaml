@@ -62,7 +62,6 @@ control plane: only_control_plane_node_is_rebooted_on_request
 checks on objects: a_comparison_of_different_types_holds_the_plan
 checks on Prometheus: a_query_holds_and_releases_a_plan
 Jobs: a_job_that_goes_wrong_says_why
-results of Jobs: jobs_are_judged_by_their_result
 
 # The controller
 schema: schema_refuses_wrong_plans
@@ -77,18 +76,16 @@ metrics: metrics_follow_a_blocked_drain
 kstatus: kubectl_wait_sees_ready_and_stalled
 notifications: a_chat_hears_of_each_change_once
 old names: only_a_stored_plan_keeps_old_names
-what the last release has stored: finishes_what_0ba36e99_stored
+what the last release has stored: finishes_what_5b028c33_stored
 
 # The plugin
 drain command: commands_and_a_plan_share_nodes
 doctor: doctor_corrects_budgets
 forecast: forecasts_a_surge_and_a_maintenance_in_progress
-forecast with volumes and a database: forecasts_agree_beside_volumes_and_a_database
 provider's upgrade, and the minimum of an autoscaler: previews_judge_at_the_minimum_of_an_autoscaler
 live view: drain_has_a_live_view
 create and retry: creates_a_plan_and_retries_its_failed_nodes
 reboot and nodes: reboots_now_and_shows_what_is_patched
-impact: all_commands_report_the_same_impact
 dump: a_dump_has_no_password_and_gives_the_same_answers
 
 # The model of Kubernetes
