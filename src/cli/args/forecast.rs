@@ -89,7 +89,7 @@ pub fn sorted(flag: Arg) -> Arg {
             "Force the upgrade past the PDBs, as EKS and AKS can. For a plan, also evict pods without a controller"
         }
         "set" => {
-            "Set a field of the plan. An upgrade takes only pace.soak=DURATION, the wait after each drain"
+            "Set a field of the plan that these flags describe. An upgrade takes only pace.soak=DURATION, the wait after each drain"
         }
         _ => return flag.help_heading(PLAN).hide_short_help(true),
     };
