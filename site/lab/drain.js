@@ -30,11 +30,8 @@ export function show(answer) {
 
 const isDown = (step) => !step.nodes.some(({ pods }) => pods.some(({ name, state }) => state === 'Ready' && isReplica(name)));
 
-// Returns for how many seconds of a drain no replica is Ready.
-function downtime(end) {
-  const lengths = steps.map((step, number) => (isDown(step) ? Math.max(steps[number + 1]?.at ?? end, step.at) - step.at : 0));
-  return lengths.reduce((sum, length) => sum + length);
-}
+// Returns for how many seconds no replica is Ready, until the last step.
+const downtime = () => steps.slice(1).reduce((sum, step, number) => sum + (isDown(steps[number]) ? step.at - steps[number].at : 0), 0);
 
 function verdict({ nodes, seconds, budgets }) {
   const blocked = nodes.filter((node) => node.blocked);
@@ -47,8 +44,9 @@ function verdict({ nodes, seconds, budgets }) {
     text = steps.flatMap((step) => step.happenings).find((happening) => happening.why && happening.kind !== 'slow')?.why ?? blocked[0].message;
   } else if (steps.some(isDown)) {
     kind = 'never';
-    title = `! Done after ${span(seconds)}, but the application is down for ${span(downtime(seconds))}`;
-    text = `All ${nodes.length} nodes are drained. For that time, no pod of the application is Ready.`;
+    const outage = isDown(steps.at(-1)) ? 'still down' : `down for ${span(downtime())}`;
+    title = `! Done after ${span(seconds)}, but the application is ${outage}`;
+    text = `All ${nodes.length} nodes are drained. The application is down while none of its pods is Ready.`;
   } else if (waits.length && !budgets.length) {
     text = `All ${nodes.length} nodes are drained, and no eviction is refused. Between two nodes, the plan itself waits for the new pods.`;
   } else if (waits.length) {

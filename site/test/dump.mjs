@@ -1,5 +1,5 @@
 // A cluster as `kubectl get … -o json` prints it. The same numbers give the same cluster.
-export function dump(nodes, podsPerNode) {
+export function dump(nodes, podsPerNode, hasBlockers = true) {
   let state = 1;
   const random = (limit) => {
     state = (state * 48271) % 2147483647;
@@ -24,7 +24,7 @@ export function dump(nodes, podsPerNode) {
     items.push({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { namespace, name, uid: deployment.uid }, spec });
     items.push({ apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: { namespace, name: set.name, uid: set.uid, ownerReferences: [deployment] }, spec });
     if (replicas > 1) {
-      const limit = number % 25 ? { maxUnavailable: 1 } : { minAvailable: replicas };
+      const limit = number % 25 || !hasBlockers ? { maxUnavailable: 1 } : { minAvailable: replicas };
       items.push({ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { namespace, name, uid: uid(), generation: 1 }, spec: { ...limit, selector: { matchLabels: labels } } });
     }
     const startup = [5, 10, 20, 40][random(4)];

@@ -205,8 +205,8 @@ test('a slider move is answered at once', async () => {
 });
 
 const manifestOf = (page) => page.locator('#manifest-of-plan').inputValue();
-async function compare(nodes, podsPerNode, answerMilliseconds = []) {
-  const objects = JSON.stringify(dump(nodes, podsPerNode));
+async function compare(nodes, podsPerNode, answerMilliseconds = [], hasBlockers = true) {
+  const objects = JSON.stringify(dump(nodes, podsPerNode, hasBlockers));
   const page = await open('lab/#cluster');
   // The page's clock advances only by the given time of each answer, so the speed of the machine decides nothing.
   await page.evaluate((times) => {
@@ -227,7 +227,8 @@ test('a dump of 200 nodes gets the forecast of the command line', async () => {
 });
 
 test('a link holds a cluster, and its sliders say what would be faster', async () => {
-  const { page, expected } = await compare(10, 12);
+  // A plan that fails gets no advice.
+  const { page, expected } = await compare(10, 12, [], false);
   const { namespace, name } = expected.budgets.find((budget) => budget.fasterBy.length);
   const slider = page.getByRole('slider', { name: `${namespace}/${name} ` });
   await slider.press('End');
@@ -360,7 +361,7 @@ for (const width of [390, 1200]) {
     const page = await open(`lab/#${settings}`, screen);
     await answered(page);
     const verdict = page.locator('#verdict');
-    const shown = { kind: await verdict.getAttribute('class'), text: await verdict.textContent(), seconds: await page.evaluate(() => window.answers.at(-1).forecast.seconds) };
+    const shown = { kind: await verdict.getAttribute('class'), text: await verdict.textContent(), steps: await page.locator('#steps li').allTextContents() };
     await assertFits(page);
     await close(page);
     return shown;
@@ -395,8 +396,11 @@ for (const width of [390, 1200]) {
 
   test(`at ${width} px, the time to start counts when all pods crash`, async () => {
     const crashing = 'replicas=2&failing=2&policy=AlwaysAllow&nodes=2';
+    const firstReady = ({ steps }) => steps.find((step) => step.includes('(new pod 1) is Ready'))?.slice(0, 4);
     const [fast, slow] = [await verdictOf(`${crashing}&startup=10`), await verdictOf(`${crashing}&startup=200`)];
-    assert.ok(slow.seconds >= fast.seconds + 190, `${slow.seconds} s and ${fast.seconds} s`);
+    assert.deepEqual([firstReady(fast), firstReady(slow)], ['0:10', undefined]);
+    assert.match(fast.text, /down for 10 s/);
+    assert.match(slow.text, /still down/);
   });
 
   test(`at ${width} px, the report and the lab fit, break no word, and put "or" between remedies`, async () => {
