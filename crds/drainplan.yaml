@@ -1404,7 +1404,7 @@ spec:
             - fieldPath: .windows
               messageExpression: "self.windows.map(w, w.schedule.matches(r'^\\s*(\\S+\\s+){2}[^*?\\s]+\\s+\\S+\\s+[^*?\\s]+\\s*$'), 'the schedule \"%s\" restricts both the day of the month and the day of the week, and cron takes the days of either field: you probably mean \"%s %s * %s %s#%s\". Write two windows if you mean both'.format([w.schedule, w.schedule.findAll(r'\\S+')[0], w.schedule.findAll(r'\\S+')[1], w.schedule.findAll(r'\\S+')[3], w.schedule.find(r'\\S+\\s*$').find(r'^\\w*'), w.schedule.matches(r'^\\s*(\\S+\\s+){2}(2[2-9]|3)\\S*-31\\s') ? 'L' : w.schedule.matches(r'^\\s*(\\S+\\s+){2}(0?[89]|1[0-4])\\b') ? '2' : w.schedule.matches(r'^\\s*(\\S+\\s+){2}(1[5-9]|2[01])\\b') ? '3' : w.schedule.matches(r'^\\s*(\\S+\\s+){2}[23]\\d') ? '4' : '1']))[0]"
               optionalOldSelf: true
-              rule: "!has(self.windows) || !self.windows.exists(w, w.schedule.matches(r'^\\s*(\\S+\\s+){2}[^*?\\s]+\\s+\\S+\\s+[^*?\\s]+\\s*$') && !(oldSelf.hasValue() && has(oldSelf.value().windows) && oldSelf.value().windows.exists(old, old.schedule == w.schedule)))"
+              rule: "!has(self.windows) || !self.windows.exists(w, w.schedule.matches(r'^\\s*(\\S+\\s+){2}[^*?\\s]+\\s+\\S+\\s+[^*?\\s]+\\s*$')) || (oldSelf.hasValue() && has(oldSelf.value().windows) && oldSelf.value().windows == self.windows)"
             - message: "repeat: EachWindow needs windows"
               rule: "!has(self.repeat) || self.repeat != 'EachWindow' || (has(self.windows) && size(self.windows) > 0)"
             - message: "repeat: EachWindow drains the same nodes in each run: set afterDrain.then: Uncordon"

@@ -137,7 +137,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        k8s: ["1.30", "1.33", "1.34", "1.37"]
+        k8s: ["1.30", "1.33", "1.34", "1.37", "1.38.0"]
     name: Kubernetes ${{ matrix.k8s }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -44,13 +44,14 @@ impl Window {
 
 /// Returns the rule of the spec that refuses a schedule with two day fields, such as `0 22 1-7 * SAT`.
 ///
-/// The rule accepts a schedule that is already stored. Some API servers also apply it to each write of the status.
+/// The rule accepts the stored windows while they stay unchanged. Some API servers also apply it to each write of the status.
 pub(super) fn one_day_field() -> Rule {
     let third_field = |pattern: &str| format!(r"w.schedule.matches(r'^\s*(\S+\s+){{2}}{pattern}')");
     let has_both = third_field(r"[^*?\s]+\s+\S+\s+[^*?\s]+\s*$");
     // The API server gives no optional `oldSelf` to the expression for a message.
-    let is_stored = "oldSelf.hasValue() && has(oldSelf.value().windows) && \
-                     oldSelf.value().windows.exists(old, old.schedule == w.schedule)";
+    // Kubernetes 1.38 knows no size of a list in an optional `oldSelf`, and refuses a CRD whose rule loops over that list.
+    let is_stored =
+        "oldSelf.hasValue() && has(oldSelf.value().windows) && oldSelf.value().windows == self.windows";
     let weeks = [
         (r"(2[2-9]|3)\S*-31\s", 'L'),
         (r"(0?[89]|1[0-4])\b", '2'),
@@ -64,7 +65,7 @@ pub(super) fn one_day_field() -> Rule {
     let message = format!(
         "self.windows.map(w, {has_both}, '{text}'.format([w.schedule, {minute}, {hour}, {month}, {weekday}, {week}'1']))[0]"
     );
-    Rule::new(format!("!has(self.windows) || !self.windows.exists(w, {has_both} && !({is_stored}))"))
+    Rule::new(format!("!has(self.windows) || !self.windows.exists(w, {has_both}) || ({is_stored})"))
         .optional_old_self(true)
         .field_path(".windows")
         .message(Message::Expression(message))
