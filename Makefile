@@ -165,7 +165,7 @@ test-install: build ## Follows the manual's install, rehearses a release, and in
 	@$(STAGE) "uninstall" e2e/uninstall-check $(DEBUG)
 	@$(STAGE) "ways to install the plugin" e2e/plugin-check
 
-test-site: site ## Drives the site in Chromium, and compares the lab with the plugin; needs Node.js. [NAME=word]
+test-site: site ## Drives the site in Chromium, and compares the lab with the plugin; needs Node.js and Chromium. [NAME=word]
 	@$(STAGE) "the plugin" cargo build --locked --profile quick --bin kubectl-drainplan
 	@$(STAGE) "site in a browser" site/test/run $(if $(NAME),--test-name-pattern='$(NAME)') site/test/test.mjs
 

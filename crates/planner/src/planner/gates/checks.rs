@@ -140,8 +140,9 @@ pub fn wait(draft: &PlanDraft<'_>, ctx: &Context<'_>, completes_next: bool) -> C
 
 /// Returns when the plan fails if the checks still hold it.
 pub fn deadline(draft: &PlanDraft<'_>) -> Option<Timestamp> {
-    let is_waiting = draft.findings.hooks.awaited.is_some();
-    let since = if is_waiting { draft.state.awaiting_checks_since? } else { return None };
+    let (Some(_), Some(since)) = (&draft.findings.hooks.awaited, draft.state.awaiting_checks_since) else {
+        return None;
+    };
     let waited = SignedDuration::from_secs(draft.state.awaited_checks_seconds.into());
     Some(after(since, draft.plan.spec.checks_timeout().value().saturating_sub(waited)))
 }

@@ -64,7 +64,7 @@ pub fn update(
 fn count_ready_pods(cluster: &Cluster, plan_state: &mut PlanState) {
     for owner in plan_state.moved.values_mut().filter(|owner| owner.evicted == 0) {
         let mut ready = ready(cluster, &owner.uid);
-        // The moving pod of a move or of a rollout will not be replaced.
+        // A moving pod, or a surplus pod of a rollout, will not be replaced.
         if let DesiredReplicas::Known(wanted) = desired(cluster, owner) {
             ready = ready.min(wanted);
         }
