@@ -42,6 +42,7 @@ pub use decision::output::{Decision, Decisions, Waits};
 pub use decision::pod_deletion::PodDeletion;
 pub use decision::pod_patch::{MoveEnd, MoveStep, PodPatch};
 pub use decision::request::{Evict, JobAction, JobRequest, NodeChange, Request, StatusWrite};
+pub use gates::control_plane::Outage;
 pub use gates::maintainable::has_agent as has_reboot_agent;
 pub use gates::predictions::is_predictable;
 pub use maintenance::record::{NodeRecord, Requester};

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use drainplan_model::api::words::list;
 use drainplan_model::cluster;
+use drainplan_planner::planner::Outage;
 use k8s_openapi::api::core::v1::{Node, PodSpec, Taint};
 use kube::ResourceExt as _;
 use serde_json::{Value, json};
@@ -37,18 +38,31 @@ pub fn translate(kured: &Kured, values: &mut Values) {
     }
     values.plan("nodes.whenCordoned", "Drain");
 
-    let is_member = |node: &&Node| decoded(node).is_some_and(|it| it.has_api_role() || it.has_etcd_role());
-    let members: Vec<&Node> = kured.nodes.iter().filter(is_member).collect();
     if kured.nodes.is_empty() {
         values.differ("The nodes were not read. If a taint keeps kured from some, nothing reboots them, and the status names them until you leave them out of the plan's nodes.selector.");
     }
-    if kured.nodes.is_empty()
-        || (members.len() < 3
-            && members.iter().any(|node| selected.contains(node) && barrier(pod, node).is_none()))
-    {
+    let mut rebooted = selected.iter().filter(|node| barrier(pod, node).is_none());
+    let members = members(kured);
+    if kured.nodes.is_empty() || rebooted.any(|node| stops_api_server(node, &members)) {
         values.plan("pace.allowControlPlaneOutage", true);
-        values.differ("allowControlPlaneOutage: with fewer than three control-plane nodes, a reboot stops the API server, as under kured. With more, remove that line.");
+        values.differ("allowControlPlaneOutage: with one API server, or fewer than three members of etcd, a reboot stops the API server, as under kured. With more, remove that line.");
     }
+}
+
+fn members(kured: &Kured) -> Vec<cluster::Node> {
+    kured
+        .nodes
+        .iter()
+        .filter_map(decoded)
+        .filter(|node| node.has_api_role() || node.has_etcd_role())
+        .collect()
+}
+
+/// The pods were not read. So unless some node has the role of etcd, each member is taken to run it, as with kubeadm.
+fn stops_api_server(node: &Node, members: &[cluster::Node]) -> bool {
+    let Some(member) = members.iter().find(|member| *member.name == node.name_any()) else { return false };
+    let is_stacked = !members.iter().any(cluster::Node::has_etcd_role);
+    Outage::without(member, &Vec::from_iter(members), |it| is_stacked || it.has_etcd_role()).is_some()
 }
 
 fn decoded(node: &Node) -> Option<cluster::Node> {

@@ -28,41 +28,59 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
     let others = || ctx.cluster.control_plane_nodes().filter(|other| other.name != node.name);
     let unavailable =
         |other: &Arc<Node>| Some(messages::control_plane_at_risk(&other.name, &problem(draft, ctx, other)?));
-    let only = only_member(draft, ctx.cluster, node);
+    let (only, second_of_two) = match refused_outage(draft, ctx.cluster, node) {
+        Some(Outage::OnlyMember(role)) => (Some(messages::only_control_plane(draft.name(), role)), None),
+        Some(Outage::SecondOfTwo(other)) => {
+            (None, Some(messages::two_etcd_members(draft.name(), &other.name)))
+        }
+        None => (None, None),
+    };
     let is_any_held =
         ctx.cluster.control_plane_nodes().any(|member| ctx.taken.holders.contains_key(&member.name));
     let is_upcoming = is_any_held && only.is_none();
     let message = only
         .or_else(|| others().find_map(unavailable))
         .or_else(|| missing_members(draft, ctx, node))
-        .or_else(|| second_of_two(draft, ctx.cluster, node))?;
+        .or(second_of_two)?;
     let ends = Ends::by_itself_if(others().any(|other| ctx.will_be_released(&other.name)));
     let hold = Hold::new(NodeReason::ControlPlaneAtRisk, Scope::Node, ends, message);
     Some(Hold { is_upcoming, delays_workers: is_any_held || is_recovering(draft, ctx), ..hold })
 }
 
-/// No other node runs an API server, or no other node runs etcd.
-fn only_member(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<Message> {
-    let is_only = |has: &dyn Fn(&Node) -> bool| {
-        has(node) && cluster.control_plane_nodes().all(|other| other.name == node.name || !has(other))
-    };
-    let role = if is_only(&Node::has_api_role) {
-        "control-plane"
-    } else {
-        is_only(&|member| runs_etcd(cluster, member)).then_some("etcd")?
-    };
-    (!draft.plan.spec.allows_control_plane_outage()).then(|| messages::only_control_plane(draft.name(), role))
+/// Why the API server does not work while one member is down.
+pub enum Outage<'a> {
+    /// No other node has this role.
+    OnlyMember(&'static str),
+    /// Only this other node runs etcd. The majority of two is two, so neither is spare.
+    SecondOfTwo(&'a Node),
 }
 
-/// The node is one of exactly two members of etcd. The majority of two is two, so neither is spare.
-fn second_of_two(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<Message> {
-    if draft.plan.spec.allows_control_plane_outage() || !runs_etcd(cluster, node) {
+impl<'a> Outage<'a> {
+    /// Returns the outage that the maintenance of `node` causes, also while all other `members` are healthy.
+    pub fn without(node: &Node, members: &[&'a Node], runs_etcd: impl Fn(&Node) -> bool) -> Option<Self> {
+        let others = || members.iter().copied().filter(|other| other.name != node.name);
+        if node.has_api_role() && !others().any(Node::has_api_role) {
+            return Some(Self::OnlyMember("control-plane"));
+        }
+        if !runs_etcd(node) {
+            return None;
+        }
+        let other_etcd: Vec<&Node> = others().filter(|other| runs_etcd(other)).take(2).collect();
+        match other_etcd[..] {
+            [] => Some(Self::OnlyMember("etcd")),
+            [other] => Some(Self::SecondOfTwo(other)),
+            _ => None,
+        }
+    }
+}
+
+/// Returns the outage that the plan would cause without its owner's consent.
+fn refused_outage<'a>(draft: &PlanDraft<'_>, cluster: &'a Cluster, node: &Node) -> Option<Outage<'a>> {
+    if draft.plan.spec.allows_control_plane_outage() {
         return None;
     }
-    let mut others =
-        cluster.control_plane_nodes().filter(|other| other.name != node.name && runs_etcd(cluster, other));
-    let other = others.next()?;
-    others.next().is_none().then(|| messages::two_etcd_members(draft.name(), &other.name))
+    let members: Vec<&Node> = cluster.control_plane_nodes().map(Arc::as_ref).collect();
+    Outage::without(node, &members, |member| runs_etcd(cluster, member))
 }
 
 /// k3s and RKE2 give the nodes of etcd a role. kubeadm, kOps and OpenShift only run a static pod, such as `etcd-NODE`.

@@ -338,6 +338,23 @@ fn the_plan_keeps_to_the_nodes_of_kured() {
 }
 
 #[test]
+fn an_outage_is_allowed_only_where_the_plan_would_refuse_a_member() {
+    let allows_outage = |roles: &[&str]| {
+        let node = |(number, role): (usize, &&str)| json!({"kind": "Node", "metadata": {"name": format!("n{number}"), "labels": {format!("node-role.kubernetes.io/{role}"): ""}}});
+        let mut objects = vec![daemon_set(&[], &json!({}))];
+        objects.extend(roles.iter().enumerate().map(node));
+        import(&objects).unwrap().0["reboot"]["plan"]["spec"]["pace"]["allowControlPlaneOutage"] == true
+    };
+    let api = "control-plane";
+    assert!(allows_outage(&[api, api, "worker"]));
+    assert!(allows_outage(&[api, "etcd", "etcd", "etcd"]));
+    assert!(allows_outage(&[api, api, "etcd", "etcd"]));
+    assert!(!allows_outage(&[api, api, api]));
+    assert!(!allows_outage(&[api, api, "etcd", "etcd", "etcd"]));
+    assert!(!allows_outage(&["worker"]));
+}
+
+#[test]
 fn kured_is_removed_where_it_came_from() {
     for (label, release, expected) in [
         ("helm.toolkit.fluxcd.io/name", "kured", "Flux HelmRelease"),
