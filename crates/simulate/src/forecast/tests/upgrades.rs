@@ -157,6 +157,26 @@ fn a_number_that_helps_only_one_pool_says_so() {
     }
 }
 
+#[test]
+fn unblock_that_helps_only_one_pool_says_so() {
+    let label = json!({"metadata": {"labels": {Provider::Eks.pool_label(): "other"}}});
+    let objects =
+        pool(Provider::Eks).service("db", &["a", "b"], 5).deployment("db", 2).change("Node", "a", &label);
+    let question = objects.budget("db", &json!({"maxUnavailable": 0})).question();
+    let offer = |not_helped: &str| {
+        let mut report = upgrade::forecast(&question, &OneByOne).unwrap();
+        for pool in report.pools.iter_mut().filter(|pool| pool.name == not_helped) {
+            pool.problems[0].problem.message.remedies.remove(0);
+        }
+        let [(_, told)] = &report.outline(true).errors[..] else { panic!("{report:#?}") };
+        told.message.remedies[0].text.clone()
+    };
+    let text = "let replacements start first during the upgrade";
+    assert_eq!(offer("none"), text);
+    assert_eq!(offer("main"), format!("{text}, which is enough only for pool other"));
+    assert_eq!(offer("other"), format!("{text}, which is enough only for pool main"));
+}
+
 /// Returns a pool with workloads that each have four slow pods on each node.
 fn slow_workloads(names: &[&str]) -> Objects {
     names.iter().fold(pool(Provider::Eks), |objects, name| {

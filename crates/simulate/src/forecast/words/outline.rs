@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use drainplan_model::api::words::{count, list, plural};
-use drainplan_model::api::{ImpactKind, Message, Problem, Remedy, RemedyKind};
+use drainplan_model::api::{Command, ImpactKind, Message, Problem, Remedy, RemedyKind};
 
 use crate::forecast::answer::objects::{ObjectName, PoolProblem};
 use crate::forecast::answer::plan::span;
@@ -154,9 +154,36 @@ fn once_for_each_budget(causes: Listed<'_>) -> Listed<'_> {
                 first.problem.message.add_sentence(&sentence);
             }
         }
+        let pools = others.iter().map(|(pool, problem)| (*pool, problem));
+        let unblock = unblock_for_all(&Vec::from_iter([(*own, &*first)].into_iter().chain(pools)));
         advise_for_all(first, &others);
+        let remedies = &mut first.problem.message.remedies;
+        remedies.retain(|remedy| !is_unblock(remedy));
+        remedies.splice(..0, unblock);
     }
     firsts
+}
+
+/// Returns the offer of `unblock` for a PDB that blocks these pools. It names the pools that it helps, unless it helps all.
+fn unblock_for_all(blocked: &[(&PoolForecast, &PoolProblem)]) -> Option<Remedy> {
+    let offer = |problem: &PoolProblem| problem.message.remedies.iter().find(|it| is_unblock(it)).cloned();
+    let mut remedy = blocked.iter().find_map(|(_, problem)| offer(problem))?;
+    let (helped, others): (Vec<_>, Vec<_>) =
+        blocked.iter().partition(|(_, problem)| offer(problem).is_some());
+    if !others.is_empty() {
+        let pools = Vec::from_iter(helped.iter().map(|(pool, _)| &pool.name).collect::<BTreeSet<_>>());
+        let only =
+            format!("which is enough only for {} {}", plural(pools.len(), "pool", "pools"), list(&pools));
+        remedy.text = format!("{}, {only}", remedy.text);
+    }
+    Some(remedy)
+}
+
+fn is_unblock(remedy: &Remedy) -> bool {
+    remedy
+        .command
+        .as_ref()
+        .is_some_and(|command| command.words().starts_with(Command::drainplan(["unblock"]).words()))
 }
 
 /// Advises the change of a slow PDB that its slowest pool needs, and what helps the pools in which no change is enough.
