@@ -120,7 +120,9 @@ fn judged(
     );
     // A plan from a file has no status that could foresee its next run.
     if answer.nodes.is_empty() && answer.ends_at.is_some() && !foresees_blocked_nodes(&answer) {
-        answer.warnings.extend(rehearse(question, plan).map_err(|limit| beyond(question, limit))?);
+        let mut rehearsed = rehearse(question, plan).map_err(|limit| beyond(question, limit))?;
+        rehearsed.retain(|new| answer.warnings.iter().all(|known| known.reason != new.reason));
+        answer.warnings.extend(rehearsed);
     }
     answer.warnings.extend(at_minimum(question, plan, &answer));
     let nodes: Vec<_> = answer.nodes.iter().filter_map(|node| question.cluster.node(&node.name)).collect();

@@ -199,17 +199,15 @@ pub fn run_within(
     Ok(course)
 }
 
-/// Returns what the controller's rehearsal would say about the blocked nodes of a plan that has nothing to do now.
-pub fn rehearse(question: &Question, plan: &DrainPlan) -> Result<Option<PlanWarning>, Limit> {
+/// Returns the failures that the controller's rehearsal would foresee for a plan that has nothing to do now.
+pub fn rehearse(question: &Question, plan: &DrainPlan) -> Result<Vec<PlanWarning>, Limit> {
     let Bounded { cluster, max_steps } = limits::bound(&question.cluster, plan, question.now)?;
     let mut world = world(question, cluster, true);
     for _ in 0..max_steps {
         if !world.step(question.now + REHEARSAL) {
             let plans = world.store().plans().filter(|plan| plan.name_any() == question.plan);
-            let mut warnings = plans.flat_map(|plan| &plan.status).flat_map(|status| &status.warnings);
-            return Ok(warnings
-                .find(|it| it.known_reason() == Some(WarningReason::NodesWouldBlock))
-                .cloned());
+            let warnings = plans.flat_map(|plan| &plan.status).flat_map(|status| &status.warnings);
+            return Ok(warnings.filter(|warning| warning.foresees_failure()).cloned().collect());
         }
         world.take_trace();
     }

@@ -67,6 +67,19 @@ fn a_standing_plan_without_work_fails_if_a_budget_would_block_its_next_run() {
 }
 
 #[test]
+fn a_standing_plan_without_work_fails_if_nothing_would_ever_label_its_nodes() {
+    for (label, warning) in
+        [("drainplan.dev/reboot-required", "NoRebootAgent"), ("drainplan.dev/reboot-requird", "UnknownLabel")]
+    {
+        let spec = json!({"nodes": {"names": ["a", "b"], "when": [{"label": label}]}, "repeat": "WhenNeeded",
+            "afterDrain": {"waitFor": "Reboot"}});
+        let answer = forecast(&Objects::nodes(&["a", "b"]).ask(&spec)).unwrap();
+        assert_eq!(answer.result, Verdict::Fails, "{label}");
+        assert_eq!(Vec::from_iter(answer.warnings.iter().map(|it| it.reason.as_str())), [warning]);
+    }
+}
+
+#[test]
 fn a_label_that_the_simulation_does_not_remove_is_no_warning() {
     let spec = json!({"nodes": {"names": ["a", "b", "c"], "when": [{"label": "reboot"}]}, "repeat": "WhenNeeded",
         "afterDrain": {"waitFor": "Reboot"}});
