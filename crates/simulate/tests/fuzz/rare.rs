@@ -47,9 +47,11 @@ fn on_nodes(chance: &mut Chance, name: &str, replicas: i32) -> WorkloadSetup {
     WorkloadSetup { placed, ..WorkloadSetup::deployment("shop", name, replicas) }
 }
 
-/// Adds pods that tolerate the cordon and have no other node, so each replacement returns to a node of the plan.
+/// Fills the nodes with pods that tolerate the cordon, so each replacement takes the place that its pod has left.
 fn returning_pods(chance: &mut Chance, scenario: &mut Scenario) {
     scenario.spares.clear();
+    // Times in objects are whole seconds, so only a pod from a later second than the cordon is known to have returned.
+    scenario.timing.controller = Span::millis(500, 3_000);
     for name in ["app-0", "app-1"] {
         let replicas = chance.int(1, 3);
         let mut workload = on_nodes(chance, name, replicas);
@@ -59,6 +61,9 @@ fn returning_pods(chance: &mut Chance, scenario: &mut Scenario) {
         }
         scenario.workloads.push(workload);
     }
+    let placed = || scenario.workloads.iter().flat_map(|workload| &workload.placed);
+    let full = |name: &str| NodeSetup::new(name, "old", placed().map(|node| u32::from(node == name)).sum());
+    scenario.nodes = NODES.map(full).into();
 }
 
 /// Adds owners with one pod each, whose controllers are slow. Their common budget does not count an owner between its two pods.
