@@ -216,11 +216,12 @@ async fn judges_budgets_without_permission_to_read_scales(env: CaseEnv) -> Resul
     let [node] = &nodes;
     STORES.define(env.client()).await?;
     store(&env, "kv", 3, node).await?;
-    env.namespace.budget("web", &["kv"], json!({"maxUnavailable": 0})).await?;
-    learned(&env, "web", 3).await?;
 
+    // The controller reviews each budget without a plan too, and remembers the scale that it reads then.
     TO_READ_SCALES.take(&env).await?;
     let tried = async {
+        env.namespace.budget("web", &["kv"], json!({"maxUnavailable": 0})).await?;
+        learned(&env, "web", 3).await?;
         let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
         env.shows("BudgetNeverAllows/NeverClears/unread", &plan, "kv-").await?;
         let spec = json!({"spec": {"maxUnavailable": null, "minAvailable": 3}});
