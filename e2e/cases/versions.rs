@@ -142,7 +142,8 @@ async fn recovers_when_the_crd_is_deleted(env: CaseEnv) -> Result<()> {
 }
 
 /// Two plans are stored with `1-31 * SAT` under an earlier CRD. Today's CRD refuses that schedule in a new plan, but these plans get a status
-/// that says what to write, and start no node. One of them is corrected and completes, and the other one is changed and deleted.
+/// that says what to write, and start no node. One of them is corrected and completes. The other one can be changed, except for its
+/// windows, and is deleted.
 async fn a_stored_schedule_with_two_day_fields_starts_no_node(env: CaseEnv) -> Result<()> {
     let testbed = &env.installation.testbed;
     let nodes = env.nodes(["a"], 10).await?;
@@ -176,7 +177,8 @@ async fn a_stored_schedule_with_two_day_fields_starts_no_node(env: CaseEnv) -> R
     let (_, shown) = plugin(&env, "status deleted").await?;
     ensure!(shown.contains("SAT#1"), "{shown}");
     let longer = json!({"windows": [{"schedule": "0 * 1-31 * SAT", "duration": "3h"}]});
-    deleted.change(longer).await?;
+    in_effect::refusal("0 * * * SAT#1", || deleted.change(longer.clone())).await?;
+    deleted.change(json!({"timeouts": {"node": "20m"}})).await?;
     deleted.shows("the new spec", TIMEOUT, |status| status.observed_generation == Some(2)).await?;
     deleted.delete().await?;
     env.ensure_untouched(&watched, &nodes[0])?;
