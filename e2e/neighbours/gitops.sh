@@ -35,6 +35,8 @@ in_scene() {
     kubectl label nodes --all example.com/needs-
     shows Healthy Ready
     await gone drainplans
+    # After the reboot in an earlier check, a label would count only five minutes later.
+    kubectl annotate nodes --all drainplan.dev/maintenance-
     "$1"
 }
 
