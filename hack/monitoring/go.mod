@@ -1,7 +1,7 @@
 // Prometheus, and the tool that checks the alerts: hack/monitoring/tool builds them into Go's cache.
 module drainplan.dev/monitoring
 
-go 1.27.0
+go 1.27.4
 
 tool (
 	github.com/prometheus/prometheus/cmd/prometheus
